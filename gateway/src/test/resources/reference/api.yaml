@@ -112,5 +112,4 @@ errors:
   changed_since: A value that the revert would restore was changed again after its entry.
   not_revertible: The entry is no update or is from another release, its object is gone, or its revert needs a secret or could start a rollout.
   older_gateway: A running gateway of an older version cannot read the setting. Upgrade the gateway that the message names. As a warning, the cluster has such a setting already, and that gateway may not apply the change.
-  older_sidecar: A sidecar must be upgraded before its cluster can grow.
   written_by_newer_version: A newer gateway has stored settings that this gateway cannot read. Make the change through a gateway of the newer version.

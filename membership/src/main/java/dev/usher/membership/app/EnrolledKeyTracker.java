@@ -7,8 +7,8 @@ import dev.usher.membership.protocol.proto.MemberKeys;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /// Tracks what the gateways say about enrolled public keys: which keys the other members must have, and whether this
@@ -22,8 +22,8 @@ final class EnrolledKeyTracker {
     private final DurableFile file;
     private final Executor writer;
 
-    /// The configured gateways that are connected, each with whether it may send keys.
-    private final Map<String, Boolean> sendsKeys = new HashMap<>();
+    /// The configured gateways that are connected.
+    private final Set<String> connected = new HashSet<>();
 
     private volatile EnrolledKeys memberKeys = EnrolledKeys.UNKNOWN;
     private boolean refused;
@@ -53,18 +53,18 @@ final class EnrolledKeyTracker {
     }
 
     void onConnected(String gateway) {
-        sendsKeys.put(gateway, true);
+        connected.add(gateway);
         refused = false;
     }
 
     void onDisconnected(String gateway) {
-        sendsKeys.remove(gateway);
+        connected.remove(gateway);
     }
 
     /// Notes that a gateway has refused this sidecar's key, unless any gateway is connected. An accepting gateway
     /// wins, because one that is cut off from its store also refuses the key that enrolled last.
     void onOwnKeyRefused() {
-        if (!refused && sendsKeys.isEmpty()) {
+        if (!refused && connected.isEmpty()) {
             refused = true;
             LOG.log(
                     Level.ERROR,
@@ -74,14 +74,9 @@ final class EnrolledKeyTracker {
         }
     }
 
-    void onHeartbeat(String gateway, Heartbeat heartbeat) {
-        sendsKeys.put(gateway, heartbeat.hasMemberKeys());
+    void onHeartbeat(Heartbeat heartbeat) {
         if (heartbeat.getMemberKeys().getCurrent()) {
             use(new EnrolledKeys(heartbeat.getMemberKeys().getDigestsMap()));
-        } else if (!sendsKeys.containsValue(true)) {
-            // Forget the keys. Gateways of earlier releases enrol a replacement sidecar without announcing
-            // its key, and the old keys would keep it out.
-            use(EnrolledKeys.UNKNOWN);
         }
     }
 

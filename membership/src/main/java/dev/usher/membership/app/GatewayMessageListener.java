@@ -92,7 +92,7 @@ final class GatewayMessageListener implements ControlChannelClientListener {
 
     @Override
     public void onHeartbeat(String gateway, Heartbeat heartbeat) {
-        loop.post(() -> keys.onHeartbeat(gateway, heartbeat));
+        loop.post(() -> keys.onHeartbeat(heartbeat));
         var inFlight = Integer.toUnsignedLong(heartbeat.getInFlight());
         post(new SidecarEvent.InFlightReported(
                 gateway, inFlight, heartbeat.getOutOfRotation(), heartbeat.getHeldForStep()));

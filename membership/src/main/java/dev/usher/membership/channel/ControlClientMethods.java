@@ -22,10 +22,6 @@ final class ControlClientMethods {
 
     static final ServiceMethod<FromGateway, FromSidecar> CONNECT = method("Connect", FromGateway.getDefaultInstance());
 
-    /// The control stream under its earlier method name, which is the only one that gateways of release d903f89
-    /// know.
-    static final ServiceMethod<FromGateway, FromSidecar> ATTEND = method("Attend", FromGateway.getDefaultInstance());
-
     private ControlClientMethods() {}
 
     private static <R extends Message, Q extends Message> ServiceMethod<R, Q> method(String name, R reply) {

@@ -85,10 +85,6 @@ final class ControlStreamClient {
     private long lastSentNanos;
     private boolean connecting;
 
-    /// Whether this attempt calls `Attend`, the method of old gateways, instead of `Connect`. The next attempt
-    /// begins with `Connect` again, as the gateway may have been upgraded.
-    private boolean callsAttend;
-
     ControlStreamClient(
             GrpcControlChannelClient controlChannel,
             ControlChannelClientSettings.GatewayAddress gateway,
@@ -114,7 +110,7 @@ final class ControlStreamClient {
         if (controlChannel.hasUnusedEnrolmentKey() && !(keyRejected && identity != null)) {
             controlChannel.enrol(this);
         } else if (identity != null && controlChannel.hasStatus()) {
-            openStream(identity, /* attend= */ false);
+            openStream(identity);
         }
     }
 
@@ -151,17 +147,15 @@ final class ControlStreamClient {
         }
     }
 
-    private void openStream(SidecarIdentity identity, boolean attend) {
-        callsAttend = attend;
+    private void openStream(SidecarIdentity identity) {
         attempt++;
         lastReceivedNanos = controlChannel.now();
         connecting = true;
         var streamClient = client(identity);
         client = streamClient;
-        var method = attend ? ControlClientMethods.ATTEND : ControlClientMethods.CONNECT;
         addresses
                 .next(controlChannel.vertx().getOrCreateContext())
-                .compose(server -> streamClient.request(server, method))
+                .compose(server -> streamClient.request(server, ControlClientMethods.CONNECT))
                 .onSuccess(whileCurrent(this::sendHello))
                 .onFailure(whileCurrent(this::onFailure));
     }
@@ -199,11 +193,7 @@ final class ControlStreamClient {
 
     private void onStreamEnded(@Nullable GrpcStatus status, String message) {
         var problem = message.isEmpty() ? "no reason given" : message;
-        var identity = controlChannel.identity();
-        if (status == GrpcStatus.UNIMPLEMENTED && !callsAttend && !connected && identity != null) {
-            closeConnection();
-            openStream(identity, /* attend= */ true);
-        } else if (status == GrpcStatus.OK) {
+        if (status == GrpcStatus.OK) {
             disconnect("ended the stream", backoff.next());
         } else if (status == GrpcStatus.UNAUTHENTICATED || status == GrpcStatus.PERMISSION_DENIED) {
             disconnect("rejects this sidecar: " + problem, rejectedRetryDelay());

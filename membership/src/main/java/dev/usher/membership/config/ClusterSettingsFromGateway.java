@@ -130,6 +130,7 @@ public record ClusterSettingsFromGateway(
     }
 
     private static ProbeSettings probe(ProbeConfiguration received, SidecarConfigDirectorEntry ownDirector) {
+        // Only a stored configuration can have `tls_check`; gateways do not send it.
         boolean replaced = received.getTlsCheck() != ProbeConfiguration.Check.CHECK_UNSPECIFIED;
         var check = switch (replaced ? received.getTlsCheck() : received.getCheck()) {
             case HTTP -> ProbeSettings.Protocol.HTTP;

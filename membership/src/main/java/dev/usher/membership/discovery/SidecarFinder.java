@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Asks sidecars of one cluster for their roster protocol and the members that they see. *Immutable.*
+/// Asks sidecars of one cluster for the members that they see. *Immutable.*
 public final class SidecarFinder {
 
     private static final Logger LOG = System.getLogger(SidecarFinder.class.getName());
@@ -38,12 +38,6 @@ public final class SidecarFinder {
     private static final Duration LATER_ANSWERS_MAX = Duration.ofMillis(500);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(1_500);
-
-    /// A search that has found nothing is repeated if it took at least this long. Such a search has met a
-    /// sidecar that accepts connections, since the mesh allows 2 s for a handshake.
-    private static final Duration SLOW_SEARCH = Duration.ofSeconds(2);
-
-    private static final int SLOW_SEARCHES_MAX = 3;
 
     /// How many sidecars are asked at the same time. With TLS each question costs both sides a handshake. If all
     /// sidecars of a large cluster ask all others at once, few handshakes end in time, and heartbeats wait behind
@@ -75,29 +69,17 @@ public final class SidecarFinder {
         return peers.keySet();
     }
 
-    /// Searches like [#find], but repeats a search that took at least 2 s and found nothing, for at most 9 s in
-    /// all. The first search of a process on a busy machine may need that time to load classes.
-    public Set<RunningSidecar> findWithRetries(Predicate<String> isAsked) {
-        for (int searches = 1; ; searches++) {
-            long start = ticker.nanos();
-            var found = find(isAsked);
-            if (!found.isEmpty() || ticker.nanos() - start < SLOW_SEARCH.toNanos() || searches == SLOW_SEARCHES_MAX) {
-                return found;
-            }
-        }
-    }
-
-    /// Asks sidecars for their Hazelcast members, and returns those that belong to configured Directors, including
-    /// the asked sidecars. It blocks for at most 3 s.
+    /// Asks sidecars for their Hazelcast members, and returns the configured Directors among them, including those
+    /// of the asked sidecars. It blocks for at most 3 s.
     ///
     /// @param isAsked says by a Director's name whether its sidecar is asked
-    public Set<RunningSidecar> find(Predicate<String> isAsked) {
+    public Set<String> find(Predicate<String> isAsked) {
         return findParts(isAsked).stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
-    /// Searches like [#find], but returns one set of sidecars for each Hazelcast cluster. A split cluster has
+    /// Searches like [#find], but returns one set of Directors for each Hazelcast cluster. A split cluster has
     /// several.
-    public Set<Set<RunningSidecar>> findParts(Predicate<String> isAsked) {
+    public Set<Set<String>> findParts(Predicate<String> isAsked) {
         var asked = peers.values().stream()
                 .filter(peer -> isAsked.test(peer.address.name()))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -119,9 +101,9 @@ public final class SidecarFinder {
 
     /// Asks the `waiting` sidecars, a few at a time, and returns their distinct member lists. A sidecar that an
     /// earlier answer has listed is not asked.
-    private Set<Set<RunningSidecar>> askInTurn(List<Peer> waiting, CompletionService<List<RunningSidecar>> answers)
+    private Set<Set<String>> askInTurn(List<Peer> waiting, CompletionService<List<String>> answers)
             throws InterruptedException, ExecutionException {
-        var found = new HashSet<Set<RunningSidecar>>();
+        var found = new HashSet<Set<String>>();
         long deadline = ticker.nanos() + SEARCH_MAX.toNanos();
         int open = 0;
         while (open > 0 || !waiting.isEmpty()) {
@@ -134,7 +116,7 @@ public final class SidecarFinder {
                 break;
             }
             open--;
-            answer.get().forEach(sidecar -> waiting.remove(peers.get(sidecar.director())));
+            answer.get().forEach(director -> waiting.remove(peers.get(director)));
             if (!answer.get().isEmpty() && found.add(Set.copyOf(answer.get()))) {
                 long now = ticker.nanos();
                 deadline = now + Math.min(deadline - now, LATER_ANSWERS_MAX.toNanos());
@@ -143,24 +125,20 @@ public final class SidecarFinder {
         return found;
     }
 
-    private List<RunningSidecar> ask(Peer peer) {
+    private List<String> ask(Peer peer) {
         try {
-            for (var protocol : RosterProtocol.values()) {
-                var members = members(peer, protocol.hazelcastClusterName(cluster));
-                if (!members.isEmpty()) {
-                    return members.stream()
-                            .map(attributes -> RunningSidecar.of(attributes, protocol))
-                            .filter(sidecar -> peers.containsKey(sidecar.director()))
-                            .toList();
-                }
-            }
+            return members(peer).stream()
+                    .map(attributes -> attributes.getOrDefault(RosterConstants.ATTRIBUTE_DIRECTOR, ""))
+                    .filter(peers::containsKey)
+                    .toList();
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "cluster {0}: no answer from {1}: {2}", cluster, peer.address.name(), e.getMessage());
         }
         return List.of();
     }
 
-    private List<Map<String, String>> members(Peer peer, String hazelcastClusterName) throws IOException {
+    private List<Map<String, String>> members(Peer peer) throws IOException {
+        var hazelcastClusterName = RosterProtocol.hazelcastClusterName(cluster);
         if (mesh != null) {
             return mesh.callAsClient(
                     peer.address.name(), socket -> HazelcastMemberListCall.send(socket, hazelcastClusterName));

@@ -1,5 +1,5 @@
-/// Finds out which roster protocol the running sidecars of a cluster use, and which members they have. Sidecars and
-/// gateways ask to choose a protocol, and to notice that they stay apart. May import `protocol`, `mesh` and `time`.
+/// Finds out which members the running sidecars of a cluster have. Sidecars and gateways ask in order to notice that
+/// they stay apart. May import `protocol`, `mesh` and `time`.
 @NullMarked
 package dev.usher.membership.discovery;
 

@@ -13,7 +13,6 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
-import dev.usher.membership.discovery.RunningSidecar;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.MeshRejectionCounter;
 import dev.usher.membership.mesh.MeshTrafficType;
@@ -88,7 +87,6 @@ public final class HazelcastMember {
     private volatile CompletableFuture<?> lastWrite = CompletableFuture.completedFuture("nothing");
     private volatile boolean leaving;
     private volatile SidecarFinder finder;
-    private volatile RosterProtocol protocol;
 
     private HazelcastMember(
             SidecarClusterSettings cluster,
@@ -103,9 +101,7 @@ public final class HazelcastMember {
         HazelcastInstance started = null;
         try {
             this.finder = new SidecarFinder(clusterName, peers(cluster), mesh, Ticker.system());
-            this.protocol = RosterProtocolSelector.forJoin(finder, self.name());
-            this.config = HazelcastMemberConfig.build(
-                    cluster, self, mesh == null ? address : mesh.hazelcastAddress(), protocol);
+            this.config = HazelcastMemberConfig.build(cluster, self, mesh == null ? address : mesh.hazelcastAddress());
             if (alone) {
                 memberAddresses().clear();
             }
@@ -151,15 +147,12 @@ public final class HazelcastMember {
         hazelcast.getLifecycleService().addLifecycleListener(event -> onLifecycleEvent(event, listener));
         hazelcast.getCluster().addMembershipListener(membershipListener(listener));
         listener.onDirectorsChanged(presentDirectors());
-        if (protocol == RosterProtocol.V2) {
-            logProtocol();
-        }
         var interval = SEARCH_INTERVAL.multipliedBy(HazelcastMemberConfig.timeFactor(cluster));
         Timers.on(timer).every(interval, () -> search(listener));
     }
 
-    /// Asks the sidecars that are not members of this Hazelcast cluster, adapts the roster protocol to them, and
-    /// tells the listener if some of them use this member's protocol.
+    /// Asks the sidecars that are not members of this Hazelcast cluster, and tells the listener if some of them
+    /// run.
     private void search(HazelcastMemberListener listener) {
         try {
             var present = presentDirectors();
@@ -168,35 +161,12 @@ public final class HazelcastMember {
                 return;
             }
             var found = finder.find(director -> !present.contains(director));
-            updateProtocol(found);
-            if (found.stream().anyMatch(other -> other.protocol() == protocol && !present.contains(other.director()))) {
+            if (!present.containsAll(found)) {
                 listener.onOthersFound();
             }
         } catch (HazelcastInstanceNotActiveException e) {
             LOG.log(Level.DEBUG, "no search for other sidecars: {0}", e.getMessage());
         }
-    }
-
-    /// Changes to the roster protocol that [RosterProtocolSelector] chooses, without leaving the cluster. That
-    /// works because Hazelcast compares cluster names only when a member joins, clusters merge or a client
-    /// connects, and each time reads its own name from the configuration object that it was started with.
-    private void updateProtocol(Set<RunningSidecar> found) {
-        var next = RosterProtocolSelector.forMember(
-                finder.directors(), hazelcast.getCluster().getMembers(), found, protocol);
-        if (next != protocol && !leaving) {
-            protocol = next;
-            config.setClusterName(next.hazelcastClusterName(clusterName));
-            logProtocol();
-        }
-    }
-
-    private void logProtocol() {
-        LOG.log(
-                Level.INFO,
-                "cluster {0}: this sidecar now uses {1}{2}",
-                clusterName,
-                protocol,
-                protocol == RosterProtocol.V2 ? ", until all sidecars of release early 0.1.0 are replaced" : "");
     }
 
     /// Whether a running member can apply the change from `before` to `after`; otherwise it must leave and
@@ -371,7 +341,9 @@ public final class HazelcastMember {
         var keys = keyRotation.presented();
         var bytes = report.toByteArray();
         return codec.encode(
-                bytes, protocol.sign(keys.key(), bytes), keys.chain().getFirst().getEncoded());
+                bytes,
+                RosterProtocol.sign(keys.key(), bytes),
+                keys.chain().getFirst().getEncoded());
     }
 
     /// Removes the roster entry if it is still this sidecar's, and leaves the cluster gracefully; after

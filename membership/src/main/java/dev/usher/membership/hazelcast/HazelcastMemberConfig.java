@@ -30,8 +30,8 @@ final class HazelcastMemberConfig {
             // No telemetry to Hazelcast, and no listening on other addresses.
             Map.entry("hazelcast.phone.home.enabled", "false"),
             Map.entry("hazelcast.socket.bind.any", "false"),
-            // Send a heartbeat each second even in large clusters, as sidecars of earlier releases drop a
-            // member after 3 s of silence.
+            // Send a heartbeat each second even in large clusters, as a member that joined while the cluster
+            // was small drops another after 3 s of silence.
             Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
             Map.entry("hazelcast.client.max.no.heartbeat.seconds", "10"),
             // With asynchronous joins the master takes every join for a claim to be the master: a member
@@ -81,21 +81,16 @@ final class HazelcastMemberConfig {
     /// Builds the configuration for the member of `self`.
     ///
     /// @param address the address of this machine at which Hazelcast listens; with a mesh, a loopback address
-    static Config build(
-            SidecarClusterSettings cluster,
-            SidecarConfigDirectorEntry self,
-            InetAddress address,
-            RosterProtocol protocol) {
+    static Config build(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address) {
         var config = new Config();
-        config.setClusterName(protocol.hazelcastClusterName(cluster.name()))
+        config.setClusterName(RosterProtocol.hazelcastClusterName(cluster.name()))
                 .setInstanceName(self.name())
                 .setProperty("hazelcast.local.localAddress", address.getHostAddress());
         PROPERTIES.forEach(config::setProperty);
         TIMEOUTS.forEach((name, seconds) -> config.setProperty(name, Integer.toString(seconds * timeFactor(cluster))));
         config.getMemberAttributeConfig()
                 .setAttribute(RosterConstants.ATTRIBUTE_ROLE, RosterConstants.ROLE_DIRECTOR)
-                .setAttribute(RosterConstants.ATTRIBUTE_DIRECTOR, self.name())
-                .setAttribute(RosterConstants.ATTRIBUTE_PROTOCOLS, RosterConstants.PROTOCOLS);
+                .setAttribute(RosterConstants.ATTRIBUTE_DIRECTOR, self.name());
         configureNetwork(config.getAdvancedNetworkConfig(), cluster, self);
         config.getJetConfig().setEnabled(false);
         config.getMetricsConfig().setEnabled(false);

@@ -17,8 +17,7 @@ public interface HazelcastMemberListener {
     /// UUID, and its roster entry is lost.
     void onMerged();
 
-    /// Called when a search has found sidecars that use this one's protocol, but are not members of its Hazelcast
-    /// cluster.
+    /// Called when a search has found sidecars that run, but are not members of this one's Hazelcast cluster.
     void onOthersFound();
 
     /// Called when Hazelcast has shut down without a call of [HazelcastMember#leave].

@@ -13,12 +13,6 @@ public final class RosterConstants {
     /// Member attribute with the name of the sidecar's Director.
     public static final String ATTRIBUTE_DIRECTOR = "director";
 
-    /// The name of the member attribute that lists the numbers of the [RosterProtocol]s which a sidecar
-    /// supports. A sidecar without this attribute cannot change its protocol.
-    public static final String ATTRIBUTE_PROTOCOLS = "protocols";
-
-    public static final String PROTOCOLS = "2,3";
-
     public static final String ROLE_DIRECTOR = "director";
 
     /// Each sidecar publishes its roster entry at least this often, even if nothing changed.

@@ -275,6 +275,7 @@ public final class SidecarStateMachine {
                         .setConfigRevision(cluster == null ? 0 : cluster.getRevision())
                         .setPresent(quorum.present())
                         .setConfigured(quorum.configured())
+                        // Gateways of 0.7.0 refuse a growth without this.
                         .setCanGrow(true)
                         .putAllJoining(presenceOfJoining())
                         .setHighestEpoch(persistedState.getEpoch())

@@ -15,32 +15,18 @@ class EnrolledKeyTrackerTest {
     private static final Heartbeat WITHOUT_STORE = Heartbeat.newBuilder()
             .setMemberKeys(MemberKeys.getDefaultInstance())
             .build();
-    private static final Heartbeat OF_EARLIER_RELEASE = Heartbeat.getDefaultInstance();
 
     @TempDir
     private Path folder;
 
     @Test
     void keysOutlastARestartAndAnOutageOfTheStore() {
-        start().onHeartbeat("a", CURRENT);
+        start().onHeartbeat(CURRENT);
 
         var keys = start();
-        keys.onHeartbeat("a", WITHOUT_STORE);
+        keys.onHeartbeat(WITHOUT_STORE);
 
         assertThat(keys.memberKeys().refuses("d1", "old")).isTrue();
-    }
-
-    @Test
-    void keysAreForgottenWhenOnlyGatewaysOfEarlierReleasesRemain() {
-        var keys = start();
-        keys.onHeartbeat("a", CURRENT);
-
-        keys.onHeartbeat("b", OF_EARLIER_RELEASE);
-        assertThat(keys.memberKeys().knows("d1")).isTrue();
-
-        keys.onDisconnected("a");
-        keys.onHeartbeat("b", OF_EARLIER_RELEASE);
-        assertThat(keys.memberKeys().knows("d1")).isFalse();
     }
 
     @Test

@@ -112,7 +112,7 @@ class SidecarClusterIT {
 
     private ClientConfig gatewayClientConfig() {
         var config = new ClientConfig();
-        config.setClusterName(RosterProtocol.V3.hazelcastClusterName("it"));
+        config.setClusterName(RosterProtocol.hazelcastClusterName("it"));
         config.getNetworkConfig().getClusterRoutingConfig().setRoutingMode(RoutingMode.ALL_MEMBERS);
         config.getNetworkConfig().setAddresses(cluster.clientAddresses());
         config.getConnectionStrategyConfig().setReconnectMode(ReconnectMode.ASYNC);

@@ -70,6 +70,16 @@ class ClusterSettingsFromGatewayTest {
     }
 
     @Test
+    void aStoredTlsCheckReplacesTheCheck() {
+        var cluster = validCluster();
+        cluster.getProbeBuilder().setTls(true).setCheck(Check.TCP).setTlsCheck(Check.HTTP);
+
+        assertThat(ClusterSettingsFromGateway.parse(cluster.build(), "director-1", null, null)
+                        .probe())
+                .returns(ProbeSettings.Protocol.HTTP, ProbeSettings::protocol);
+    }
+
+    @Test
     void rejectsEachMistakeWithItsField() {
         assertRejected(cluster -> cluster.setName("-"), "cluster.name: - (expected: 1 to 64 letters");
         assertRejected(cluster -> cluster.addJoining(cluster.getDirectors(0)), "cluster.joining: 1 (expected: 2 new");

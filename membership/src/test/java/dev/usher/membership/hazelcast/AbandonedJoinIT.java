@@ -12,7 +12,6 @@ import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
-import dev.usher.membership.protocol.RosterProtocol;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +86,6 @@ class AbandonedJoinIT {
     private static HazelcastInstance start(
             SidecarConfigDirectorEntry self, List<SidecarConfigDirectorEntry> directors) {
         var cluster = new SidecarClusterSettings("abandoned", 1, new SidecarToSidecarEncryption.Plaintext(), directors);
-        return Hazelcast.newHazelcastInstance(HazelcastMemberConfig.build(cluster, self, LOOPBACK, RosterProtocol.V3));
+        return Hazelcast.newHazelcastInstance(HazelcastMemberConfig.build(cluster, self, LOOPBACK));
     }
 }

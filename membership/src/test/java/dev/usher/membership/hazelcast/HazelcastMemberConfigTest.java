@@ -18,7 +18,6 @@ import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
-import dev.usher.membership.protocol.RosterProtocol;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +47,7 @@ class HazelcastMemberConfigTest {
 
     @Test
     void membersAndClientsHaveSeparatePorts() {
-        var config = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3);
+        var config = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"));
 
         var network = config.getAdvancedNetworkConfig();
         assertThat(network.isEnabled()).isTrue();
@@ -72,14 +71,14 @@ class HazelcastMemberConfigTest {
     void membersOfALargerClusterMayBeSilentForLonger(int size, String seconds) {
         var sized = new SidecarClusterSettings("eu-west", 1, cluster.security(), Collections.nCopies(size, self));
 
-        var config = HazelcastMemberConfig.build(sized, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3);
+        var config = HazelcastMemberConfig.build(sized, self, InetAddress.ofLiteral("10.0.0.11"));
 
         assertThat(config.getProperty("hazelcast.max.no.heartbeat.seconds")).isEqualTo(seconds);
     }
 
     @Test
     void allOtherMembersHoldABackupOfEachRosterEntry() {
-        var map = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3)
+        var map = HazelcastMemberConfig.build(cluster, self, InetAddress.ofLiteral("10.0.0.11"))
                 .getMapConfig(RosterConstants.MAP_NAME);
 
         assertThat(map.getBackupCount()).isEqualTo(2);

@@ -56,7 +56,6 @@ public record RuleViolation(String pointer, Code code, String detail) {
         ROLLOUT_RUNNING(Kind.CONFLICT),
         NO_GROWTH(Kind.CONFLICT),
         GROWTH_RUNNING(Kind.CONFLICT),
-        OLDER_SIDECAR(Kind.CONFLICT),
         NAME_TAKEN(Kind.CONFLICT),
         DECLARED_IN_YAML(Kind.CONFLICT),
         DIRECTOR_IN_CLUSTER(Kind.CONFLICT),

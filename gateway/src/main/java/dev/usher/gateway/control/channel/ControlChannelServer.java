@@ -53,8 +53,6 @@ public final class ControlChannelServer extends VerticleBase {
             method("Enrol", EnrolRequest.getDefaultInstance());
     private static final ServiceMethod<FromSidecar, FromGateway> CONNECT =
             method("Connect", FromSidecar.getDefaultInstance());
-    private static final ServiceMethod<FromSidecar, FromGateway> ATTEND =
-            method("Attend", FromSidecar.getDefaultInstance());
 
     private final ControlChannelDependencies dependencies;
     private final DeclaredClusterAssigner declaredClusters;
@@ -122,8 +120,7 @@ public final class ControlChannelServer extends VerticleBase {
                 .removeEnabledProtocol(GrpcProtocol.WEB_TEXT);
         return GrpcServer.server(vertx, options)
                 .callHandler(ENROL, enrolmentHandler::handle)
-                .callHandler(CONNECT, call -> streamHandler.handle(call, /* firstRelease= */ false))
-                .callHandler(ATTEND, call -> streamHandler.handle(call, /* firstRelease= */ true));
+                .callHandler(CONNECT, streamHandler::handle);
     }
 
     private Future<ControlHttpServer> listen(GrpcServer grpc) {

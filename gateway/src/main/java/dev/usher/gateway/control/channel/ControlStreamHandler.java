@@ -13,12 +13,14 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Ack;
+import dev.usher.membership.protocol.proto.Configure;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Drain;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.MemberKeys;
+import dev.usher.membership.protocol.proto.Release;
 import dev.usher.membership.protocol.proto.ShutdownNotice;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Undrain;
@@ -71,7 +73,6 @@ final class ControlStreamHandler {
     private final ClusterStateTracker clusterStates;
     private volatile SidecarConfigurations configurations;
     private final PendingDirectives pendingDirectives;
-    private final ConfigurationSender configurationSender;
     private final EnrolledKeyCheck keyCheck;
     private final SightingExchange sightings;
     private final SupersededStreams superseded = new SupersededStreams();
@@ -102,8 +103,6 @@ final class ControlStreamHandler {
         this.clusterStates = dependencies.clusterStates();
         this.configurations = configurations;
         this.pendingDirectives = new PendingDirectives(dependencies.ticker());
-        this.configurationSender =
-                new ConfigurationSender((director, action) -> sendDirective(director, action, CONFIGURE_VALIDITY));
         this.keyCheck = new EnrolledKeyCheck(vertx, authority, dependencies.storeCopy());
         var self = GatewayInstance.of(dependencies.gatewayName(), new SecureRandom());
         this.sightings = new SightingExchange(self, dependencies.sharedStore(), eventLoop, dependencies.ticker());
@@ -134,10 +133,8 @@ final class ControlStreamHandler {
     }
 
     /// Handles a sidecar opening its control stream.
-    ///
-    /// @param firstRelease whether the sidecar is one of the [FirstReleaseSidecars]
-    void handle(GrpcServerRequest<FromSidecar, FromGateway> call, boolean firstRelease) {
-        var stream = new SidecarControlStream(call, this, ++lastStreamNumber, firstRelease);
+    void handle(GrpcServerRequest<FromSidecar, FromGateway> call) {
+        var stream = new SidecarControlStream(call, this, ++lastStreamNumber);
         if (stream.peer().publicKey() == null) {
             // Not counted, so that callers without a certificate cannot use up the streams of sidecars.
             rejectionLog.log(end -> LOG.log(Level.WARNING, "{0} rejected: no certificate{1}", stream, end));
@@ -206,11 +203,7 @@ final class ControlStreamHandler {
         authority.recordSidecarCertificate(
                 director, Objects.requireNonNull(stream.peer().certificate()));
         if (previous == null) {
-            LOG.log(
-                    Level.INFO,
-                    "sidecar of {0} connected{1}",
-                    stream,
-                    stream.isFirstRelease() ? "; it is of " + FirstReleaseSidecars.NAME : "");
+            LOG.log(Level.INFO, "sidecar of {0} connected", stream);
         }
         if (shutdownDrainEnds.remove(director) != null) {
             clusterStates.release(director, HoldReason.SHUTDOWN);
@@ -320,12 +313,12 @@ final class ControlStreamHandler {
         }
     }
 
-    /// Sends a directive to the sidecar of `director`, if it is connected, with this gateway's estate and epoch. A
-    /// directive without an id gets a new one.
+    /// Sends a directive to the sidecar of `director`, if it is connected, with this gateway's estate and epoch and a
+    /// new id.
     CompletableFuture<DirectiveResult> sendDirective(
             DirectorName director, Directive.Builder action, Duration validity) {
         var directive = action.clone()
-                .setId(action.getId().isEmpty() ? UUID.randomUUID().toString() : action.getId())
+                .setId(UUID.randomUUID().toString())
                 .setEstate(authority.estateName())
                 .setEpoch(epoch)
                 .build();
@@ -377,13 +370,26 @@ final class ControlStreamHandler {
             }
         } else if (assignment.cluster() == null) {
             if (running > 0 && stream.shouldSendRevision(target)) {
-                configurationSender.sendRelease(stream, target);
+                sendAssignment(
+                        stream,
+                        Directive.newBuilder().setRelease(Release.newBuilder().setRevision(target)));
             }
         } else if (running < target && current.hasContentOf(assignment) && stream.shouldSendRevision(target)) {
             vertx.executeBlocking(() -> current.configuration(assignment, stream.publicKey()), false)
-                    .onSuccess(configuration -> configurationSender.sendConfiguration(stream, configuration))
+                    .onSuccess(configuration -> sendAssignment(
+                            stream,
+                            Directive.newBuilder()
+                                    .setConfigure(Configure.newBuilder().setCluster(configuration))))
                     .onFailure(
                             failure -> LOG.log(Level.ERROR, "cannot create the configuration for " + stream, failure));
+        }
+    }
+
+    /// Sends a configuration or release, unless `stream` has ended. A configuration has a certificate for that
+    /// stream's key, and the Director's next stream may have another key.
+    private void sendAssignment(SidecarControlStream stream, Directive.Builder action) {
+        if (!stream.isEnded()) {
+            sendDirective(stream.director(), action, CONFIGURE_VALIDITY);
         }
     }
 

@@ -55,7 +55,6 @@ final class SidecarControlStream {
     private final ControlStreamHandler handler;
     private final String keyDigest;
     private final long number;
-    private final boolean firstRelease;
     private int queued;
     private boolean helloReceived;
     private boolean isEnded;
@@ -81,18 +80,13 @@ final class SidecarControlStream {
     /// Wraps a new gRPC call.
     ///
     /// @param number orders the streams of this gateway; a newer one has a higher number
-    SidecarControlStream(
-            GrpcServerRequest<FromSidecar, FromGateway> call,
-            ControlStreamHandler handler,
-            long number,
-            boolean firstRelease) {
+    SidecarControlStream(GrpcServerRequest<FromSidecar, FromGateway> call, ControlStreamHandler handler, long number) {
         this.call = call;
         this.peer = ControlChannelPeer.of(call.connection());
         var key = peer.publicKey();
         this.keyDigest = key == null ? "" : EnrolledKeys.digest(key);
         this.handler = handler;
         this.number = number;
-        this.firstRelease = firstRelease;
         this.lastMessageNanos = handler.now();
         this.lastHeartbeatNanos = lastMessageNanos - HEARTBEAT_NANOS;
     }
@@ -289,12 +283,7 @@ final class SidecarControlStream {
     }
 
     Status status() {
-        return firstRelease ? FirstReleaseSidecars.withUpdateProblem(status) : status;
-    }
-
-    /// Whether the sidecar is one of the [FirstReleaseSidecars].
-    boolean isFirstRelease() {
-        return firstRelease;
+        return status;
     }
 
     /// Whether gateways configure this sidecar.

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// A sidecar that has a stream to a gateway. *Immutable.*
 ///
 /// @param key the end of the digest of the sidecar's public key
-/// @param process the random number that identifies the sidecar's process; 0 for a sidecar up to 0.4.0
+/// @param process the random number that identifies the sidecar's process
 /// @param gatewayAddress the gateway's own address at which the stream has arrived
 record SidecarSighting(DirectorName director, String key, long process, String address, String gatewayAddress) {
     private static final int KEY_LENGTH = 16;
@@ -20,11 +20,11 @@ record SidecarSighting(DirectorName director, String key, long process, String a
         key = key.substring(Math.max(0, key.length() - KEY_LENGTH));
     }
 
-    /// Whether `other` is another process with the same key. Sidecars up to 0.4.0 and clones of a running machine
-    /// have equal process numbers, so their addresses decide. Addresses are compared only on one network path,
-    /// because a machine may reach each gateway, and each address of a gateway, from another address.
+    /// Whether `other` is another process with the same key. Clones of a running machine have equal process numbers,
+    /// so their addresses decide. Addresses are compared only on one network path, because a machine may reach each
+    /// gateway, and each address of a gateway, from another address.
     boolean sharesKeyWith(SidecarSighting other, boolean sameGateway) {
-        boolean samePath = sameGateway && (process == 0 || gatewayAddress.equals(other.gatewayAddress));
+        boolean samePath = sameGateway && gatewayAddress.equals(other.gatewayAddress);
         return director.equals(other.director)
                 && key.equals(other.key)
                 && (process != other.process || (samePath && !address.equals(other.address)));

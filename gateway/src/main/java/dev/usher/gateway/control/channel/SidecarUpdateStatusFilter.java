@@ -23,8 +23,6 @@ final class SidecarUpdateStatusFilter {
                 .setConfigured(status.getConfigured())
                 .setChecksFail(status.getChecksFail())
                 .setCanUpdate(status.getCanUpdate())
-                .setCanGrow(status.getCanGrow())
-                .setUpdateProblem(line(status.getUpdateProblem(), PROBLEM_LENGTH_MAX))
                 .setDrainTimedOut(status.getDrainTimedOut());
         limited.getUpdateStepBuilder()
                 .setPhaseValue(step.getPhaseValue())

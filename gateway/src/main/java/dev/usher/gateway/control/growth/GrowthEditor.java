@@ -8,7 +8,6 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.GrowthRules;
-import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.SidecarOperation;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.rollout.RolloutRepository;
@@ -84,12 +83,6 @@ public record GrowthEditor(
         if (growth == null) {
             return ChangePlan.rejected(violations.errors());
         }
-        checkEstate(records, row.withGrowth(growth), violations);
-        return violations.hasNoErrors() ? plan(records, author, row, growth) : ChangePlan.rejected(violations.errors());
-    }
-
-    private void checkEstate(ReadTransaction records, ClusterRow row, RuleViolationCollector violations) {
-        OlderGatewayRule.checkGrowth(records.runningGateways(), violations);
         if (rollouts.hasOpenRollout(records, row.name())) {
             violations.add(
                     "",
@@ -97,17 +90,7 @@ public record GrowthEditor(
                     "cluster " + row.name() + " has a rollout (expected: its end, or usher rollout abort " + row.name()
                             + ")");
         }
-        for (var director : row.grownSettings().directors()) {
-            if (reports.apply(director.name())
-                    .filter(report -> !report.updateStatus().getCanGrow())
-                    .isPresent()) {
-                violations.add(
-                        "",
-                        Code.OLDER_SIDECAR,
-                        "the sidecar of " + director.name()
-                                + " is of a version that cannot admit a newcomer without counting it (expected: an upgrade there)");
-            }
-        }
+        return violations.hasNoErrors() ? plan(records, author, row, growth) : ChangePlan.rejected(violations.errors());
     }
 
     public CompletableFuture<ChangeResult<GrowthProgress>> cancel(
@@ -138,7 +121,7 @@ public record GrowthEditor(
                     if (deadline != growth.deadlineEpochMillis()) {
                         return moveDeadline(records, row, growth.withDeadline(deadline));
                     }
-                    var next = next(records, name, growth, progress.reason(), now);
+                    var next = next(records, growth, progress.reason(), now);
                     return next == null ? ChangePlan.unchanged(progress, List.of()) : plan(records, USHER, row, next);
                 });
     }
@@ -155,13 +138,8 @@ public record GrowthEditor(
     }
 
     /// Returns the growth in its next state, which may be a failure, or null if it has to wait.
-    private @Nullable ClusterGrowth next(
-            ReadTransaction records, ClusterName name, ClusterGrowth growth, String waitsFor, long now) {
-        // A gateway of an older version that has started since then knows of no growth, so it refuses
-        // neither a rollout nor another use of a newcomer.
-        if (rollouts.hasOpenRollout(records, name)) {
-            return growth.ended(State.FAILED, now, "a rollout has begun");
-        }
+    private @Nullable ClusterGrowth next(ReadTransaction records, ClusterGrowth growth, String waitsFor, long now) {
+        // A changed configuration file may have declared a newcomer in another cluster.
         for (var newcomer : growth.newcomerNames()) {
             if (!isFree(records, newcomer)) {
                 return growth.ended(State.FAILED, now, newcomer + " is no longer a standalone Director");

@@ -42,13 +42,14 @@ final class HazelcastClientConfig {
         return "roster-client-" + cluster + "-";
     }
 
-    /// Builds the configuration of a client for the cluster of `target` and one roster protocol.
+    /// Builds the configuration of a client for the cluster of `target`.
     ///
     /// @param preferred the Directors whose sidecars the client tries first; without any, the order is random
-    static ClientConfig of(RosterWatchTarget target, RosterProtocol protocol, Set<String> preferred) {
+    static ClientConfig of(RosterWatchTarget target, Set<String> preferred) {
         var config = new ClientConfig();
         config.setInstanceName(threadNamePrefix(target.cluster()) + CREATED.incrementAndGet());
-        config.setClusterName(protocol.hazelcastClusterName(target.cluster().value()));
+        config.setClusterName(
+                RosterProtocol.hazelcastClusterName(target.cluster().value()));
         PROPERTIES.forEach(config::setProperty);
         config.setProperty("hazelcast.client.shuffle.member.list", Boolean.toString(preferred.isEmpty()));
         config.getMetricsConfig().setEnabled(false);

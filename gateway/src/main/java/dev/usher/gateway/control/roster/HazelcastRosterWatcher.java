@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the roster of one cluster from [#start] until it is closed, on a virtual thread of its own.
 ///
-/// It has a mesh and Hazelcast clients only while [SidecarPortCheck] sees sidecars.
+/// It has a mesh and a Hazelcast client only while [SidecarPortCheck] sees sidecars.
 ///
 /// It then reads every second, and at once after each event of Hazelcast. Events alone do not suffice, as a
 /// client misses some right after it connected. While the cluster cannot be reached the last entries stay,
@@ -75,7 +75,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private volatile Timers.@Nullable ScheduledTask search;
 
     private @Nullable SidecarMeshNode mesh;
-    private @Nullable RosterClients clients;
+    private @Nullable RosterConnection connection;
     private @Nullable LastReadClusterRoster lastRoster;
     private boolean hasPermit;
     private boolean refused;
@@ -193,11 +193,11 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         executor.shutdown();
     }
 
-    /// Closes clients and mesh; the next reading opens new ones.
+    /// Closes client and mesh; the next reading opens new ones.
     private void closeConnections() {
-        if (clients != null) {
-            clients.close();
-            clients = null;
+        if (connection != null) {
+            connection.close();
+            connection = null;
         }
         if (mesh != null) {
             mesh.close();
@@ -260,13 +260,13 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         boolean available = false;
         entries.applyKeys(target.keys());
         try {
-            var currentClients = clientsIfNeeded();
-            if (currentClients != null && currentClients.isConnected()) {
+            var current = connectionIfNeeded();
+            if (current != null && current.isConnected()) {
                 // Members are known even while the entry of one that just died cannot be read.
-                members = currentClients.presentMembers();
+                members = current.presentMembers();
                 available = true;
                 lastReadNanos = ticker.nanos();
-                readEntries(currentClients, members);
+                readEntries(current, members);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -300,10 +300,10 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         }
     }
 
-    /// Returns the Hazelcast clients, and opens them if needed. Returns null while the cluster has no sidecars, or
+    /// Returns the connection, and opens it if needed. Returns null while the cluster has no sidecars, or
     /// while too many other clusters have some.
-    private @Nullable RosterClients clientsIfNeeded() throws IOException, InterruptedException {
-        if (clients != null && clients.isConnected()) {
+    private @Nullable RosterConnection connectionIfNeeded() throws IOException, InterruptedException {
+        if (connection != null && connection.isConnected()) {
             ports.markSeen();
         }
         if (!ports.seenRecently()) {
@@ -324,10 +324,10 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
             refusals.incrementAndGet();
             return null;
         }
-        return openClients();
+        return openConnection();
     }
 
-    private RosterClients openClients() throws IOException, InterruptedException {
+    private RosterConnection openConnection() throws IOException, InterruptedException {
         if (mesh == null && target.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
             mesh = SidecarMeshNode.open(
                     new SidecarMeshNode.Options(
@@ -341,13 +341,13 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
                     ticker);
             meshProblems.forget();
         }
-        var current = clients == null ? new RosterClients(target, mesh, ticker, this::requestRead) : clients;
-        clients = current;
+        var current = connection == null ? new RosterConnection(target, mesh, ticker, this::requestRead) : connection;
+        connection = current;
         current.reconcile(target);
         return current;
     }
 
-    private void readEntries(RosterClients from, Map<String, String> members)
+    private void readEntries(RosterConnection from, Map<String, String> members)
             throws InterruptedException, TimeoutException {
         var readings = from.readEntries();
         long deadline = ticker.nanos() + READ_TIMEOUT.toNanos();

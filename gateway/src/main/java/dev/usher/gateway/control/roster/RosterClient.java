@@ -16,7 +16,6 @@ import com.hazelcast.map.IMap;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.protocol.RosterConstants;
-import dev.usher.membership.protocol.RosterProtocol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// The Hazelcast client for one cluster and one roster protocol. It connects and reconnects by itself.
+/// The Hazelcast client for one cluster. It connects and reconnects by itself.
 /// *Confined to the watcher's thread, except for one flag.*
 final class RosterClient implements AutoCloseable {
 
@@ -49,12 +48,11 @@ final class RosterClient implements AutoCloseable {
     ///
     /// @param preferred the Directors whose sidecars it tries first
     /// @param onEvent called on Hazelcast's threads when the connection, the members or an entry have changed
-    RosterClient(RosterWatchTarget target, RosterProtocol protocol, Set<String> preferred, Runnable onEvent)
-            throws InterruptedException {
+    RosterClient(RosterWatchTarget target, Set<String> preferred, Runnable onEvent) throws InterruptedException {
         this.addresses = target.addresses();
         this.onEvent = onEvent;
         // The client connects while it is created, so a listener that is added later could miss the event.
-        this.client = create(HazelcastClientConfig.of(target, protocol, preferred)
+        this.client = create(HazelcastClientConfig.of(target, preferred)
                 .addListenerConfig(new ListenerConfig((LifecycleListener) this::onLifecycleEvent)));
         client.getCluster().addMembershipListener(new MembershipListener() {
             @Override

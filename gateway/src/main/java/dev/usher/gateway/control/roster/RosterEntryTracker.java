@@ -162,7 +162,7 @@ final class RosterEntryTracker {
     }
 
     /// Whether a present member has reported for `director` with a known enrolled key. A report that names no key,
-    /// as those of sidecars up to 0.4.0 do, then comes from a replaced sidecar.
+    /// as that of a sidecar which has not enrolled does, then comes from a replaced sidecar.
     private boolean hasPresentKeyHolder(DirectorName director, Map<String, String> members) {
         return keys.enrolled().get().knows(director.value())
                 && !reportKeys.getOrDefault(director, "").isEmpty()
@@ -193,8 +193,9 @@ final class RosterEntryTracker {
         });
     }
 
-    /// Returns how many Directors count as present for the quorum. Sidecars of earlier releases admit a member with
-    /// a replaced key, so where a member's key can be in doubt, it counts only once its report is accepted.
+    /// Returns how many Directors count as present for the quorum. Sidecars that have not learnt of an enrolment admit
+    /// a member with the replaced key, so where a member's key can be in doubt, it counts only once its report is
+    /// accepted.
     ///
     /// @param members the Director of each present member, by the member's id
     int countPresent(Map<String, String> members) {

@@ -67,14 +67,8 @@ public final class StoredTestEstate implements AutoCloseable {
             """.formatted("ab".repeat(32));
 
     private static final String GATEWAY_NAME = "edge-1";
-    private static final SidecarStatusReport IDLE_SIDECAR = new SidecarStatusReport(
-            DirectorRosterEntry.State.UNKNOWN,
-            "",
-            0,
-            0,
-            0,
-            Status.newBuilder().setCanGrow(true).build(),
-            0);
+    private static final SidecarStatusReport IDLE_SIDECAR =
+            new SidecarStatusReport(DirectorRosterEntry.State.UNKNOWN, "", 0, 0, 0, Status.getDefaultInstance(), 0);
 
     /// The clock by which tokens are created, extended and expire.
     public final SkippingTicker tokenTime = new SkippingTicker();

@@ -22,7 +22,7 @@ class EndedControlStreamIT {
         try (var control = TestControlChannel.open(folder, "edge-1")) {
             var handler = control.server().streamHandler();
             var director = new DirectorName("director-1");
-            var stream = new SidecarControlStream(inert(GrpcServerRequest.class), handler, 1, false);
+            var stream = new SidecarControlStream(inert(GrpcServerRequest.class), handler, 1);
             stream.onAuthorised(
                     director,
                     Hello.getDefaultInstance(),

@@ -92,15 +92,6 @@ class SightingExchangeIT {
         assertThat(run(8, List.of(Set.of(FIRST, clone), Set.of())).getLast()).isEqualTo(BOTH);
     }
 
-    @Test
-    void sidecarsOfEarlierReleasesDifferByTheirAddressesAtOneGateway() throws InterruptedException {
-        var one = new SidecarSighting(DIRECTOR, "key", 0, "10.0.0.1", "10.0.0.9");
-        var other = new SidecarSighting(DIRECTOR, "key", 0, "10.0.0.2", "10.0.0.9");
-
-        assertThat(run(20, List.of(Set.of(one), Set.of(other)))).allMatch(Map::isEmpty);
-        assertThat(run(8, List.of(Set.of(one, other), Set.of())).getLast()).isEqualTo(BOTH);
-    }
-
     /// What each gateway says in each round of 2 s.
     ///
     /// @param connected the sidecars of each gateway that runs

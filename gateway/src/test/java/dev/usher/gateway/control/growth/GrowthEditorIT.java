@@ -161,7 +161,7 @@ class GrowthEditorIT {
     }
 
     @Test
-    void theRulesOfCreationApplyAndOlderSidecarsAreRefused() {
+    void theRulesOfCreationApply() {
         create("managed", 5);
         var takenAddress = "{\"directors\": [{\"name\": \"n-4\"}, {\"name\": \"n-5\", \"address\": \"127.0.2.1\"}]}";
 
@@ -172,8 +172,6 @@ class GrowthEditorIT {
                 .contains("/directors/1/port address_taken");
         assertThat(refusal(editor().start(AUTHOR, new ClusterName("eu-west"), null, "{}", false)))
                 .contains("declared_in_yaml");
-        report(name(2), HEALTHY, Status.newBuilder());
-        assertThat(refusal(start(4, 5))).contains("older_sidecar: the sidecar of n-2");
         reports.keySet().removeAll(List.of(name(1), name(5)));
         assertThat(refusal(start(4, 5))).contains("n-1 is not_connected", "n-5 is not_connected");
         done(createCluster("south", "pool", 4));
@@ -233,7 +231,7 @@ class GrowthEditorIT {
                     "services",
                     Map.of("http", 80));
             done(api.directors().create(AUTHOR, body.encode(), false));
-            report(name(number), HEALTHY, Status.newBuilder().setCanGrow(true));
+            report(name(number), HEALTHY, Status.newBuilder());
         }
         done(createCluster("north", type, 1, 2, 3));
     }
@@ -285,7 +283,7 @@ class GrowthEditorIT {
     private Status.Builder wellStatus() {
         var row = row();
         int size = row.directors().size();
-        var status = Status.newBuilder().setCanGrow(true).setConfigured(size).setPresent(size);
+        var status = Status.newBuilder().setConfigured(size).setPresent(size);
         row.joining().forEach(each -> status.putJoining(each.name().value(), true));
         return status;
     }

@@ -62,15 +62,15 @@ class ForgedRosterEntryTest {
     }
 
     @Test
-    void aReportWithThePrefixOfTheFirstReleaseIsAccepted() throws GeneralSecurityException {
-        update(signWithPrefix("usher-word:", ownKeys));
+    void aReportWithTheDocumentedPrefixIsAccepted() throws GeneralSecurityException {
+        update(signWithPrefix("usher-report:", ownKeys));
 
         assertThat(entry(entries).state()).isEqualTo(DirectorRosterEntry.State.DRAINING);
     }
 
     @Test
-    void aReportWithThePrefixOfTheFirstReleaseNeedsTheDirectorsOwnKeyToo() throws GeneralSecurityException {
-        update(signWithPrefix("usher-word:", authority.director(CLUSTER, "director-2")));
+    void aReportWithTheDocumentedPrefixNeedsTheDirectorsOwnKeyToo() throws GeneralSecurityException {
+        update(signWithPrefix("usher-report:", authority.director(CLUSTER, "director-2")));
 
         assertRejected(RosterRejectionReason.SIGNATURE);
     }
@@ -316,7 +316,7 @@ class ForgedRosterEntryTest {
 
     private static byte[] sign(MeshCredentials keys, byte[] report) {
         try {
-            return RosterProtocol.V3.sign(keys.key(), report);
+            return RosterProtocol.sign(keys.key(), report);
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }

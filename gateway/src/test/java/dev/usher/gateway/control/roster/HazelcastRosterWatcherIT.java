@@ -16,7 +16,6 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
-import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorState;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -204,7 +203,7 @@ class HazelcastRosterWatcherIT {
         await("entry of the first", roster -> hasState(roster, FIRST, State.HEALTHY));
         DeserialisationDetector.READ.set(0);
 
-        var config = HazelcastClientConfig.of(sidecars.target(), RosterProtocol.V3, Set.of());
+        var config = HazelcastClientConfig.of(sidecars.target(), Set.of());
         config.getConnectionStrategyConfig().setAsyncStart(false);
         var attacker = HazelcastClient.newHazelcastClient(config);
         try {

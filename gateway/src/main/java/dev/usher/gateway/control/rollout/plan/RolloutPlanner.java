@@ -134,9 +134,7 @@ record RolloutPlanner(RolloutGates gates) {
     }
 
     static String noDriver(ObservedDirector director) {
-        var problem = Objects.requireNonNull(director.sidecar()).getUpdateProblem();
-        return "the sidecar of " + director.name() + " "
-                + (problem.isEmpty() ? "has no update driver (expected: section update in its file)" : problem);
+        return "the sidecar of " + director.name() + " has no update driver (expected: section update in its file)";
     }
 
     static String notAdjacent(ObservedDirector director, String version) {
