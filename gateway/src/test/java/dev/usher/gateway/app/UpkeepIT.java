@@ -53,10 +53,10 @@ class UpkeepIT {
     }
 
     @Test
-    void aGatewayStartsWithAnAmbiguousListAndTellsOfItUntilItIsMended(@TempDir Path folder) throws IOException {
+    void aGatewayTellsOfAWarningInAListUntilItIsMended(@TempDir Path folder) throws IOException {
         var ports = new LocalPorts();
         int port = ports.findFree();
-        var list = Files.writeString(folder.resolve("allowed.csv"), "Allow,Deny\n127.0.0.0/24,127.0.1.0/24\n");
+        var list = Files.writeString(folder.resolve("allowed.csv"), "Allow\n::ffff:127.0.0.0/104\n");
         try (var director = StubDirector.answering("a");
                 var gateway = GatewayProcess.start(
                         folder, ports, "{ready_delay: 0s}", """
@@ -70,9 +70,9 @@ class UpkeepIT {
             Supplier<String> overview = () -> api.get("/api/v1/overview").body();
             var limit = Duration.ofMinutes(1);
             Eventually.holds("the finding", limit, () -> overview.get().contains("list_ambiguous"));
-            assertThat(overview.get()).contains("allowed.csv: line 2: column 2 (Deny)");
+            assertThat(overview.get()).contains("allowed.csv: line 2: ::ffff:127.0.0.0/104 means");
             assertThat(gateway.process().output())
-                    .contains("line 2: column 2 (Deny)", "1 source from column 1 (Allow)");
+                    .contains("line 2: ::ffff:127.0.0.0/104 means", "1 source from column 1 (Allow)");
 
             Files.writeString(list, "Site,Network\n#N/A,127.0.2.0/24\nRome,127.0.0.0/24\n");
             Eventually.holds("the next finding", limit, () -> overview.get().contains("left out as a comment"));

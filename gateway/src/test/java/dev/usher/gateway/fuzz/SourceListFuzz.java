@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// are few, and each warning has its line.
 public final class SourceListFuzz {
     private static final int SOURCES_MAX = 100;
-    private static final int MESSAGES_MAX = 26;
+    private static final int MESSAGES_MAX = 15;
 
     private SourceListFuzz() {}
 
@@ -35,8 +35,7 @@ public final class SourceListFuzz {
         }
         var list = reading.sources();
         checkMessages(reading);
-        checkAsAllowList(read(data, true), list);
-        check(single == null || reading.ambiguities().isEmpty(), "a source is ambiguous");
+        checkAsAllowList(data, list);
         check(single == null || list.equals(List.of(single)), "a source has another meaning");
         var lookup = IpAllowList.of(list);
         for (var source : list) {
@@ -44,7 +43,7 @@ public final class SourceListFuzz {
             check(lookup.contains(source.first()), "not found");
         }
         var written = list.stream().map(IpRange::text).collect(Collectors.joining("\n"));
-        var again = SourceListReader.read(written, Integer.MAX_VALUE, true).requireUnambiguous();
+        var again = SourceListReader.read(written, Integer.MAX_VALUE, true);
         check(again.sources().equals(list), "changed by writing");
     }
 
@@ -53,22 +52,19 @@ public final class SourceListFuzz {
     }
 
     private static void checkMessages(SourceReading reading) {
-        var problems = Stream.concat(reading.ambiguities().stream(), reading.notes().warnings().stream())
-                .toList();
+        var problems = reading.notes().warnings();
         check(problems.size() + reading.notes().notes().size() <= MESSAGES_MAX, "too many messages");
         problems.forEach(problem -> check(problem.matches("(?s)lines? [1-9].*"), "a message without its line"));
         Stream.concat(problems.stream(), reading.notes().notes().stream())
                 .forEach(message -> check(message.chars().noneMatch(Character::isISOControl), "a control character"));
     }
 
-    /// An allow-list differs only by its denials, which admit nobody and make it ambiguous.
-    private static void checkAsAllowList(SourceReading allowed, SourceList all) {
-        checkMessages(allowed);
-        check(allowed.sources().equals(all) || !allowed.ambiguities().isEmpty(), "changed without a message");
-        var lookup = IpAllowList.of(all);
-        for (var source : allowed.sources()) {
-            check(IpRange.parse(source.text()).equals(source), "a rest is not in the clean form");
-            check(lookup.contains(source.first()), "an allow-list admits more");
+    /// An allow-list is the same list, unless it is refused for a column of denials.
+    private static void checkAsAllowList(byte[] data, SourceList denyList) throws IOException {
+        try {
+            check(read(data, true).sources().equals(denyList), "an allow-list differs");
+        } catch (IllegalArgumentException mistake) {
+            check(String.valueOf(mistake.getMessage()).contains("has denied addresses"), "an allow-list is refused");
         }
     }
 

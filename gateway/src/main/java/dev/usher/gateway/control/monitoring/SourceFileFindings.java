@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Makes the finding about files of source addresses that are in force although they are ambiguous, and so may
-/// not mean what the gateway has read. *Stateless.*
+/// Makes the finding about files of source addresses that are in force with a warning, such as for a row
+/// that was taken for a comment, and so may not mean what the gateway has read. *Stateless.*
 final class SourceFileFindings {
 
     private SourceFileFindings() {}

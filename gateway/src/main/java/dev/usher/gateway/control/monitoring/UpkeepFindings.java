@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the findings about upkeep: sidecars that share a key, a rejected reload, ambiguous files of source
+/// Makes the findings about upkeep: sidecars that share a key, a rejected reload, warnings on files of source
 /// addresses, running rollouts, tokens in use that expire soon, and certificates that expire soon or have
 /// expired. *Thread-safe:* synchronized.
 public final class UpkeepFindings {

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /// The role of each column in a table of source addresses, as far as its heading is known.
 ///
-/// The words of the headings are fixed, because they decide how a gateway reads its files, and an upgrade must not
-/// change that. [SourceTableRule] makes tables safe in any language. *Immutable.*
+/// The words of the headings are few, and mostly English. [SourceTableRule] makes tables safe in any language.
+/// *Immutable.*
 record SourceColumns(List<Role> roles) {
     private static final int HEADING_LENGTH_MAX = 60;
 

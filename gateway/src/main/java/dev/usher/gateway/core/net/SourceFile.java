@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record SourceFile(Path path, SourceList sources, TableNotes contentNotes, boolean endsWithLine) {
     public static final int SOURCES_MAX = 200_000;
 
-    /// The cache key of a list: the file's content, and whether it is read as a deny list (`mayBeEmpty`). The same
-    /// content can give an allow-list and a deny list that differ, because of a column of denials.
+    /// The cache key of a list: the file's content, and whether it is read as a deny list (`mayBeEmpty`). A
+    /// content that is a good deny list can be a mistake as an allow-list, because of a column of denials.
     private record Use(SourceFileBytes.Content content, boolean mayBeEmpty) {}
 
     /// The lists that this process holds, by the content that they were read from.
@@ -71,22 +71,20 @@ public record SourceFile(Path path, SourceList sources, TableNotes contentNotes,
     private static SourceFile parse(Path path, boolean mayBeEmpty) throws IOException {
         try (var in = new SourceFileBytes(path)) {
             var reading = SourceListReader.read(SourceListReader.decode(in), SOURCES_MAX, !mayBeEmpty);
-            if (!reading.hasSourceRows() && !mayBeEmpty) {
-                reading.requireUnambiguous();
+            if (reading.sources().isEmpty() && !mayBeEmpty) {
                 throw new IllegalArgumentException("no source in it (expected: at least one)");
             }
             var use = new Use(in.content(), mayBeEmpty);
             var ofOtherUse = HELD.find(new Use(use.content, !mayBeEmpty));
-            var sources = ofOtherUse != null && ofOtherUse.isSameAs(reading.sources()) ? ofOtherUse : reading.sources();
-            var notes = reading.notesWithAmbiguities();
+            var sources = ofOtherUse != null ? ofOtherUse : reading.sources();
+            var notes = reading.notes();
             HELD.add(use, sources);
             HELD_NOTES.add(use, notes);
             return new SourceFile(path, sources, notes, use.content.endsWithLine());
         }
     }
 
-    /// Returns the notes and warnings on how the file was read, each with the file's path. The warnings include the
-    /// ambiguities, for which a command would refuse the file.
+    /// Returns the notes and warnings on how the file was read, each with the file's path.
     public TableNotes notes() {
         return contentNotes.about(path);
     }

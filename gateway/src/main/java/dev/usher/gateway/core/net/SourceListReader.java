@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// spreadsheets save them.
 ///
 /// This class finds the sources of each row, and refuses a row that has none or that it cannot read. [SourceTableRule]
-/// then says whether the table is ambiguous, and [SourceTableReport] names what was left out. *Confined to one thread.*
+/// then refuses an ambiguous table, and [SourceTableReport] names what was left out. *Confined to one thread.*
 public final class SourceListReader {
     private static final Pattern STATE = Pattern.compile(
             "(?i)allow(ed)?|permit|accept|block(ed)?|deny|denied|drop|reject|(in)?active|(en|dis)abled");
@@ -57,8 +57,7 @@ public final class SourceListReader {
 
     /// Reads a list of at most `sourcesMax` source addresses and ranges from `in`.
     ///
-    /// @param allowList whether the list says whom to admit; if so, the addresses in a column of denials are
-    ///     left out, and are also cut out of the allowed ranges that contain them
+    /// @param allowList whether the list says whom to admit; if so, a column of denials is a mistake
     /// @throws IllegalArgumentException with the line of the first mistake, and what was expected
     public static SourceReading read(Reader in, int sourcesMax, boolean allowList) throws IOException {
         return new SourceListReader(in, sourcesMax, allowList).readAll();

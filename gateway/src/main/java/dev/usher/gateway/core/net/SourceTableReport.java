@@ -3,7 +3,6 @@ package dev.usher.gateway.core.net;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -87,12 +86,13 @@ final class SourceTableReport {
         leftOutColumns.set(column);
     }
 
-    /// Returns the empty result for a text in which no row has a source. The result is ambiguous if rows that were
-    /// taken for comments have addresses and fill the table's columns.
+    /// Returns the empty result for a text in which no row has a source.
+    ///
+    /// @throws IllegalArgumentException if rows that were taken for comments have addresses and fill the table's
+    ///     columns, as they may be all that the list was meant to have
     SourceReading withoutSources() {
-        var notes = notes(SourceHeader.NONE, false);
-        return new SourceReading(
-                new SourceList.Builder().build(), new TableNotes(notes.notes(), List.of()), notes.warnings(), false);
+        warnings.requireNone();
+        return new SourceReading(new SourceList.Builder().build(), notes(SourceHeader.NONE, false));
     }
 
     /// Returns the notes on which columns gave the sources and what was left out, with the warnings.

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Collects the sources of a list, and holds them against the one rule for tables: the sources come from one column,
 /// or from one pair of columns, and nothing else in a row may say which addresses are meant.
 ///
-/// A table that breaks the rule is ambiguous. This class only says so and keeps the sources, because a gateway's own
-/// file must keep its meaning over an upgrade. The exception is a column of denials, see [DeniedColumns].
+/// A table that breaks the rule is ambiguous, and is refused. So is an allow-list with a column of denials.
 /// *Confined to one thread.*
 final class SourceTableRule {
     /// Matches a whole number, also with a leading slash, or as a data frame or a spreadsheet saves it (`24.0`).
@@ -23,7 +22,6 @@ final class SourceTableRule {
     private final SourceTableReport report;
     private final SourceList.Builder sources = new SourceList.Builder();
     private final TableWarnings ambiguities = new TableWarnings();
-    private final DeniedColumns denied = new DeniedColumns();
     private final OppositeMarks marks = new OppositeMarks(ambiguities);
     private @Nullable SourceRow firstRow;
 
@@ -61,15 +59,14 @@ final class SourceTableRule {
         }
     }
 
+    /// Returns the sources of all rows.
+    ///
+    /// @throws IllegalArgumentException with the first ambiguity, and the other lines that have it too
     SourceReading finish() {
         var read = sources.build();
         marks.checkExceptions(read);
-        var problems = ambiguities.messages();
-        return new SourceReading(
-                allowList ? denied.removedFrom(read) : denied.addedTo(read),
-                report.notes(header, hasPairs || !problems.isEmpty()),
-                problems,
-                true);
+        ambiguities.requireNone();
+        return new SourceReading(read, report.notes(header, hasPairs));
     }
 
     /// Whether the table has headings above the sources of `row`: a header of several columns, or else one heading
@@ -85,7 +82,6 @@ final class SourceTableRule {
     private void addSource(SourceRow row, FoundSource source) {
         int column = row.column(source.word());
         if (allowList && denies(row, column)) {
-            denied.add(source.range(), row.line());
             reportDenial(row, column, source.range());
             return;
         }
@@ -146,7 +142,6 @@ final class SourceTableRule {
                 ? SourceCells.parseOrNull(word.text())
                 : null;
         if (denial != null) {
-            denied.addFromStateColumn(denial, row.line());
             reportDenial(row, column, denial);
             return;
         }

@@ -40,6 +40,13 @@ public final class TableWarnings {
         add(COMMENT_ROW, line, () -> COMMENT_ROW);
     }
 
+    /// Throws an IllegalArgumentException with the first of the [#messages], if there is one.
+    void requireNone() {
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(messages().getFirst());
+        }
+    }
+
     /// Returns one message for each problem, in the order of their first lines. A last message names the lines of
     /// the problems beyond [#PROBLEMS_MAX].
     public List<String> messages() {

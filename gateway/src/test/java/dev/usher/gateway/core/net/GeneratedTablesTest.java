@@ -4,16 +4,14 @@ import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Reads random tables, in which every address is unique and has a known line and column.
+/// Reads random tables, in which every address is unique and has a known line.
 class GeneratedTablesTest {
     private static final int RUNS = 3_000;
     private static final List<String> HEADINGS = List.of(
@@ -37,73 +35,38 @@ class GeneratedTablesTest {
     private static final List<String> LABELS =
             List.of("Rome", "Köln Süd", "東京", "ja", "0,5", "24", "24.0", "#N/A", "a;b", "01.02.2026", "");
 
-    private enum Outcome {
-        MISTAKE,
-        AMBIGUOUS,
-        CLEAR
-    }
-
-    /// @param column counted from 1
-    private record Address(IpAddress value, int line, int column, boolean inComment, boolean denied) {}
+    private record Address(IpAddress value, int line, boolean inComment, boolean denied) {}
 
     private record Table(String text, List<Address> addresses) {}
 
     @Test
-    void eachAddressIsInTheListOrNamedInANoteOrAnError() {
-        var outcomes = new EnumMap<Outcome, Integer>(Outcome.class);
+    void aTableIsRefusedOrEachAddressIsInTheListOrInANamedComment() {
+        var accepted = new ArrayList<Boolean>();
 
-        forAll(RUNS, random -> outcomes.merge(check(table(random), random.nextBoolean()), 1, Integer::sum));
+        forAll(RUNS, random -> accepted.add(isAccepted(table(random), random.nextBoolean())));
 
-        assertThat(outcomes.values()).as("%s", outcomes).hasSize(3).allMatch(count -> count > RUNS / 10);
+        assertThat(Collections.frequency(accepted, true)).isBetween(RUNS / 10, RUNS - RUNS / 10);
     }
 
-    @Test
-    void anAllowListHasExactlyTheAllowedAddressesThatAreNotDenied() {
-        forAll(300, random -> {
-            var allowed = Stream.generate(() -> range(random)).limit(4).toList();
-            var denied = Stream.generate(() -> range(random)).limit(4).toList();
-            var text = IntStream.range(0, 4)
-                    .mapToObj(i -> allowed.get(i).text() + "," + denied.get(i).text())
-                    .collect(Collectors.joining("\n", "Allow,Deny\n", ""));
-
-            var list = IpAllowList.of(SourceListReader.read(text, 100, true).sources());
-
-            var allowedList = IpAllowList.of(allowed);
-            var deniedList = IpAllowList.of(denied);
-            IntStream.range(0, 256)
-                    .mapToObj(i -> IpAddress.v4(10 << 24 | i))
-                    .forEach(address -> assertThat(list.contains(address))
-                            .as("%s in%n%s", address, text)
-                            .isEqualTo(allowedList.contains(address) && !deniedList.contains(address)));
-        });
-    }
-
-    private static IpRange range(Random random) {
-        int first = random.nextInt(60);
-        return IpRange.parse(
-                "10.0.0." + first + "-10.0.0." + (first + 1 + random.nextInt(random.nextBoolean() ? 5 : 60)));
-    }
-
-    private static Outcome check(Table table, boolean allowList) {
+    /// Reads the table, checks the result or the mistake, and returns whether there was a result.
+    private static boolean isAccepted(Table table, boolean allowList) {
         SourceReading reading;
         try {
             reading = SourceListReader.read(table.text, 100, allowList);
         } catch (IllegalArgumentException mistake) {
             assertThat(mistake).hasMessageMatching("line [1-9]\\d*: .*expected.*");
-            return Outcome.MISTAKE;
+            return false;
         }
         var list = IpAllowList.of(reading.sources());
-        var notes = reading.notesWithAmbiguities();
+        var notes = reading.notes();
         var messages = Stream.concat(
                         notes.warnings().stream(), notes.notes().stream().filter(note -> note.contains("left out")))
                 .toList();
         for (var address : table.addresses) {
             var description = address + " in\n" + table.text + "\n" + reading;
             if (!list.contains(address.value)) {
+                assertThat(address.inComment).as("the list lacks %s", description).isTrue();
                 assertThat(messages).as(description).anyMatch(message -> names(message, address));
-                assertThat(address.inComment || !reading.ambiguities().isEmpty())
-                        .as("a command would drop %s", description)
-                        .isTrue();
             } else if (reading.sources().stream()
                     .noneMatch(source -> source.text().contains("-"))) {
                 assertThat(address.inComment || (allowList && address.denied))
@@ -111,14 +74,13 @@ class GeneratedTablesTest {
                         .isFalse();
             }
         }
-        return reading.ambiguities().isEmpty() ? Outcome.CLEAR : Outcome.AMBIGUOUS;
+        return true;
     }
 
     private static boolean names(String message, Address address) {
-        boolean namesLine = Pattern.compile("lines? (\\d+, )*" + address.line + "\\b")
+        return Pattern.compile("lines? (\\d+, )*" + address.line + "\\b")
                 .matcher(message)
                 .find();
-        return namesLine || (!address.inComment && message.matches(".*column " + address.column + "\\b.*"));
     }
 
     private static Table table(Random random) {
@@ -147,13 +109,13 @@ class GeneratedTablesTest {
                 }
                 var source = source(random, addresses.size() + 1);
                 boolean denied = hasHeader && headings.get(column).equals("Deny");
-                addresses.add(new Address(IpRange.parse(source).first(), line, column + 1, inComment, denied));
+                addresses.add(new Address(IpRange.parse(source).first(), line, inComment, denied));
                 cells.add(quoted(random, column != main && random.nextInt(3) == 0 ? "via " + source : source));
             }
             var row = (inComment ? "#" : "") + String.join(delimiter, cells);
             if (main == width - 1 && random.nextInt(9) == 0) {
                 var source = source(random, addresses.size() + 1);
-                addresses.add(new Address(IpRange.parse(source).first(), line, width, true, false));
+                addresses.add(new Address(IpRange.parse(source).first(), line, true, false));
                 row += " # was " + source;
             }
             lines.add(row);

@@ -11,60 +11,60 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In the tables of this test, `~` ends a line and `→` is a tab.
 class SourceTableRuleTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
-            Hostname,IP Address,Subnet~fw-1,10.1.2.3,10.1.2.0/24 => line 2: column 3 (Subnet) has a further => 10.1.2.3 10.1.2.0/24
-            Network,Mask,Gateway~10.1.0.0,255.255.0.0,10.1.0.1 => line 2: column 3 (Gateway) has a further => 10.1.0.0/16
-            Network,Except~10.1.0.0/16,10.1.66.0/24 => line 2: column 2 (Except) has a further => 10.1.0.0/16
-            ip,note~10.0.0.1,secret was 10.0.0.2 => line 2: column 2 (note) has a further => 10.0.0.1
-            ip,note~10.0.0.1,gw:2001:db8::1 => line 2: column 2 (note) has a further => 10.0.0.1
-            ipv4;ipv6~10.0.0.1;~;2001:db8::1 => line 3: column 2 (ipv6) has a further => 10.0.0.1 2001:db8::1
-            Erlaubt;Gesperrt~10.1.0.0/16;203.0.113.0/24 => line 2: column 2 (Gesperrt) has a further => 10.1.0.0/16 203.0.113.0/24
-            許可,拒否~10.1.0.0/16,~,203.0.113.0/24 => line 3: column 2 (拒否) has a further => 10.1.0.0/16 203.0.113.0/24
-            10.1.2.3,10.1.2.0/24~10.1.3.3,10.1.3.0/24 => line 1: column 2 has a further => 10.1.2.3 10.1.2.0/24 10.1.3.3 10.1.3.0/24
-            `# allow,deny~10.1.0.0/16,10.2.0.0/16` => line 2: column 2 has a further => 10.1.0.0/16 10.2.0.0/16
-            Host Subnet~10.1.2.3 10.1.2.0/24 => line 2: column 2 has a further => 10.1.2.3 10.1.2.0/24
-            network,prefix~10.1.0.0,24.0 => line 2: column 2 (prefix) does not give => 10.1.0.0
-            network;prefix~10.1.0.0;24,0 => line 2: column 2 (prefix) does not give => 10.1.0.0
-            network,cidr~10.1.0.0,#N/A => line 2: column 2 (cidr) does not give => 10.1.0.0
-            network,prefix~10.1.0.0/24,16 => line 2: column 2 (prefix) does not give => 10.1.0.0/24
-            Netz;Präfix~10.1.0.128;25.0 => line 2: 10.1.0.128 and 25.0 in column 2 (Präfix) => 10.1.0.128
-            Önek;Ağ~24;10.1.0.0 => line 2: 10.1.0.0 and 24 in column 1 (Önek) => 10.1.0.0
-            ip,hosts~10.1.0.0,256 => line 2: 10.1.0.0 and 256 in column 2 (hosts) => 10.1.0.0
-            start,count~10.1.0.64,64 => line 2: 10.1.0.64 and 64 in column 2 (count) => 10.1.0.64
-            ripencc|DE|ipv4|127.1.0.0|1024|20100712|allocated => line 1: 127.1.0.0 and 1024 in column 5 => 127.1.0.0
-            10.1.0.64 64 => line 1: 10.1.0.64 and 64 in column 2 => 10.1.0.64
-            127.1.0.0/16 1;~127.2.0.0/24 0; => line 2: column 2 has 0, and the opposite => 127.1.0.0/16 127.2.0.0/24
-            TRUE→10.0.0.1~FALSE→10.0.0.2 => line 2: column 1 has false, and the opposite => 10.0.0.1 10.0.0.2
-            10.1.66.0/24 hayır;~10.1.0.0/16 evet; => line 1: 10.1.66.0/24 overlaps 10.1.0.0/16 => 10.1.66.0/24 10.1.0.0/16
+            IP,Subnet~10.1.2.3,10.1.0.0/16 => line 2: column 2 (Subnet) has a further
+            Hostname,IP Address,Subnet~fw-1,10.1.2.3,10.1.2.0/24 => line 2: column 3 (Subnet) has a further
+            Network,Mask,Gateway~10.1.0.0,255.255.0.0,10.1.0.1 => line 2: column 3 (Gateway) has a further
+            Network,Except~10.1.0.0/16,10.1.66.0/24 => line 2: column 2 (Except) has a further
+            ip,note~10.0.0.1,secret was 10.0.0.2 => line 2: column 2 (note) has a further
+            ip,note~10.0.0.1,gw:2001:db8::1 => line 2: column 2 (note) has a further
+            ipv4;ipv6~10.0.0.1;~;2001:db8::1 => line 3: column 2 (ipv6) has a further
+            Erlaubt;Gesperrt~10.1.0.0/16;203.0.113.0/24 => line 2: column 2 (Gesperrt) has a further
+            許可,拒否~10.1.0.0/16,~,203.0.113.0/24 => line 3: column 2 (拒否) has a further
+            10.1.2.3,10.1.2.0/24~10.1.3.3,10.1.3.0/24 => line 1: column 2 has a further
+            `# allow,deny~10.1.0.0/16,10.2.0.0/16` => line 2: column 2 has a further
+            Host Subnet~10.1.2.3 10.1.2.0/24 => line 2: column 2 has a further
+            network,prefix~10.1.0.0,24.0 => line 2: column 2 (prefix) does not give
+            network;prefix~10.1.0.0;24,0 => line 2: column 2 (prefix) does not give
+            network,cidr~10.1.0.0,#N/A => line 2: column 2 (cidr) does not give
+            network,prefix~10.1.0.0/24,16 => line 2: column 2 (prefix) does not give
+            Netz;Präfix~10.1.0.128;25.0 => line 2: 10.1.0.128 and 25.0 in column 2 (Präfix)
+            Önek;Ağ~24;10.1.0.0 => line 2: 10.1.0.0 and 24 in column 1 (Önek)
+            ip,hosts~10.1.0.0,256 => line 2: 10.1.0.0 and 256 in column 2 (hosts)
+            start,count~10.1.0.64,64 => line 2: 10.1.0.64 and 64 in column 2 (count)
+            ripencc|DE|ipv4|127.1.0.0|1024|20100712|allocated => line 1: 127.1.0.0 and 1024 in column 5
+            10.1.0.64 64 => line 1: 10.1.0.64 and 64 in column 2
+            127.1.0.0/16 1;~127.2.0.0/24 0; => line 2: column 2 has 0, and the opposite
+            TRUE→10.0.0.1~FALSE→10.0.0.2 => line 2: column 1 has false, and the opposite
+            10.1.66.0/24 hayır;~10.1.0.0/16 evet; => line 1: 10.1.66.0/24 overlaps 10.1.0.0/16
             """)
-    void anAmbiguousTableIsRefusedButAFileKeepsItsReading(String text, String message, String sources) {
-        var reading = read(text, true);
-
-        assertThatThrownBy(reading::requireUnambiguous)
+    void anAmbiguousTableIsRefusedWithItsLine(String text, String message) {
+        assertThatThrownBy(() -> read(text, true))
                 .hasMessageStartingWith(message)
                 .hasMessageContaining("(expected: ")
                 .hasMessageNotContaining("secret");
-        assertThat(texts(reading)).isEqualTo(sources);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiterString = "=>", textBlock = """
-            Allow,Deny~10.1.0.0/16,203.0.113.0/24 => 10.1.0.0/16 => 10.1.0.0/16 203.0.113.0/24
-            Deny;Allow~10.1.1.0/24;10.1.0.0/22~10.2.0.0/24; => 10.1.0.0-10.1.0.255 10.1.2.0-10.1.3.255 => 10.1.1.0/24 10.1.0.0/22 10.2.0.0/24
-            Allowed,Blocked~10.1.0.0/23,10.1.0.0/24 => 10.1.1.0-10.1.1.255 => 10.1.0.0/23 10.1.0.0/24
-            Allow  Deny~10.1.0.0/16  203.0.113.0/24 => 10.1.0.0/16 => 10.1.0.0/16 203.0.113.0/24
-            Allow,Deny list~::/0,10.0.0.0/8~2001:db8::/126,2001:db8::1-ffff:: => ::-2001:db8:: ffff::1-ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff 2001:db8:: => ::/0 10.0.0.0/8 2001:db8::/126 2001:db8::1-ffff::
-            """)
-    void aColumnOfDenialsNeverAddsAndIsNeverSkipped(String text, String asAllowList, String asDenyList) {
-        assertThat(texts(read(text, true))).isEqualTo(asAllowList);
-        assertThat(texts(read(text, false))).isEqualTo(asDenyList);
-        assertThat(read(text, true).ambiguities()).first().asString().startsWith("line 2: ");
-        assertThat(read(text, false).ambiguities()).first().asString().startsWith("line 2: ");
+    @ValueSource(
+            strings = {
+                "Allow,Deny~10.1.0.0/16,203.0.113.0/24",
+                "Deny;Allow~10.1.1.0/24;10.1.0.0/22~10.2.0.0/24;",
+                "Allowed,Blocked~10.1.0.0/23,10.1.0.0/24",
+                "Allow  Deny~10.1.0.0/16  203.0.113.0/24",
+                "Allow,Deny list~::/0,10.0.0.0/8~2001:db8::/126,2001:db8::1-ffff::"
+            })
+    void aColumnOfDenialsBesideAnotherIsRefusedInEitherList(String text) {
+        assertThatThrownBy(() -> read(text, true))
+                .hasMessageStartingWith("line 2: ")
+                .hasMessageContaining("which an allow-list does not admit");
+        assertThatThrownBy(() -> read(text, false)).hasMessageStartingWith("line 2: ");
     }
 
     @ParameterizedTest
@@ -86,7 +86,7 @@ class SourceTableRuleTest {
             10.1.0.0,255.255.0.0~10.2.0.1 => 1 source from column 1 with column 2, 1 source from column 1
             """)
     void whatIsLeftOutOfAClearTableIsNamed(String text, String notes) {
-        var reading = read(text, true).requireUnambiguous();
+        var reading = read(text, true);
 
         assertThat(String.join(" | ", reading.notes().notes())).isEqualTo(notes);
         assertThat(reading.notes().warnings()).isEmpty();
@@ -104,7 +104,7 @@ class SourceTableRuleTest {
             10.0.0.1-110.0.0.9 => line 1: 10.0.0.1-110.0.0.9 means the 1677721609 IPv4 addresses
             """)
     void whatMayNotMeanWhatItSeemsToGetsAWarning(String text, String warning) {
-        var reading = read(text, false).requireUnambiguous();
+        var reading = read(text, false);
 
         assertThat(reading.notes().warnings()).singleElement().asString().startsWith(warning);
         assertThat(texts(reading)).doesNotContain("203.0.113.9");
@@ -134,7 +134,7 @@ class SourceTableRuleTest {
         var saved = text.replace("^", "\uFEFF").replace("~", "\r\n").replace('→', '\t');
         var in = SourceListReader.decode(new ByteArrayInputStream(saved.getBytes(Charset.forName(charset))));
 
-        var reading = SourceListReader.read(in, 10, true).requireUnambiguous();
+        var reading = SourceListReader.read(in, 10, true);
 
         assertThat(texts(reading)).isEqualTo("10.1.0.0/24 10.2.0.1");
         assertThat(reading.notes().notes())
@@ -145,36 +145,37 @@ class SourceTableRuleTest {
 
     @Test
     void theMessagesOfALongAndWideTableAreFewAndShort() {
-        var text = IntStream.range(0, 2_000)
-                .mapToObj(i -> "::ffff:%x:0/112,%swas 10.0.0.1~#10.0.0.2,a".formatted(i, "x,".repeat(i % 60)))
-                .collect(Collectors.joining("~", "ip," + "n".repeat(5_000) + "~", ""));
-
-        var notes = SourceListReader.read(text.replace('~', '\n'), 2_000, true).notesWithAmbiguities();
+        var notes = SourceListReader.read(longAndWideTable("x"), 2_000, true).notes();
 
         assertThat(notes.warnings())
-                .hasSize(2 * (TableWarnings.PROBLEMS_MAX + 1))
+                .hasSize(TableWarnings.PROBLEMS_MAX + 1)
                 .allSatisfy(warning -> assertThat(warning).hasSizeLessThan(400))
                 .anySatisfy(warning -> assertThat(warning).endsWith("and 1989 more"));
         assertThat(notes.notes()).hasSize(2).last().asString().endsWith("and 20 more");
     }
 
     @Test
-    void theRangesThatDenialsLeaveHaveALimit() {
-        var text = IntStream.range(0, 500)
-                .mapToObj(i -> "10.0.0.0/8,10.%d.%d.1".formatted(i / 250, i % 250))
-                .collect(Collectors.joining("\n", "Allow,Deny\n", "\n192.0.2.1,"));
-
-        var sources = SourceListReader.read(text, 2_000, true).sources();
-
-        assertThat(sources.size()).isEqualTo(SourceFile.SOURCES_MAX + 1);
-        assertThat(sources.getLast().text()).isEqualTo("192.0.2.1");
+    void theMistakeOfALongAndWideTableIsShort() {
+        assertThatThrownBy(() -> SourceListReader.read(longAndWideTable("was 10.0.0.1"), 2_000, true))
+                .message()
+                .startsWith("line 2: ")
+                .endsWith("and 23 more")
+                .hasSizeLessThan(400);
     }
 
     @Test
     void theColumnsThatAreCountedHaveALimit() {
-        var row = "::1/128,".repeat(SourceTableReport.COLUMNS_SHOWN_MAX + 1);
+        var rows = IntStream.rangeClosed(0, SourceTableReport.COLUMNS_SHOWN_MAX)
+                .mapToObj(column -> "x,".repeat(column) + "::1/128")
+                .collect(Collectors.joining("~"));
 
-        assertThat(read(row + "~" + row, true).notes().notes().getFirst()).endsWith("2 from further columns");
+        assertThat(read(rows, true).notes().notes().getFirst()).endsWith("1 from further columns");
+    }
+
+    private static String longAndWideTable(String lastCell) {
+        return IntStream.range(0, 2_000)
+                .mapToObj(i -> "::ffff:%x:0/112,%s%s\n#10.0.0.2,a".formatted(i, "x,".repeat(i % 60), lastCell))
+                .collect(Collectors.joining("\n", "ip," + "n".repeat(5_000) + "\n", ""));
     }
 
     private static SourceReading read(String text, boolean allowList) {

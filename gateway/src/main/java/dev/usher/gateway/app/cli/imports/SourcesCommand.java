@@ -113,7 +113,7 @@ public final class SourcesCommand extends BaseCommand.Group {
                         .toList());
             }
             try {
-                var reading = read(file).requireUnambiguous();
+                var reading = read(file);
                 ImportCommand.printNotes(this, reading.notes());
                 var sources = reading.sources();
                 if (sources.isEmpty() && !deny) {

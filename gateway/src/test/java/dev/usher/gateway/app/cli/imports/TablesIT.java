@@ -3,8 +3,6 @@ package dev.usher.gateway.app.cli.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.cli.CommandFixture;
-import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.net.IpRange;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,29 +74,35 @@ class TablesIT extends CommandFixture {
     }
 
     @Test
-    void anAmbiguousFileKeepsItsReadingWithAWarning() throws IOException {
-        assertThat(validate(INVENTORY, "")).contains("allowed.csv: line 2: ", "column 3 (Subnet)");
-        assertThat(allowed()).containsExactly("10.1.2.3", "10.1.2.0/24");
-        assertThat(validate(MARKS, COUNT)).contains("allowed.csv: line 2: ", "denied.csv: line 1: ");
-        assertThat(allowed()).containsExactly("127.1.0.0/16", "127.1.66.0/24");
-        assertThat(validate(DECIMAL_PREFIX, TICKETS)).contains("allowed.csv: line 2: ", "denied.csv: line 2: ");
-        assertThat(allowed()).containsExactly("10.1.0.0");
+    void validateRefusesAnAmbiguousFileWithItsLineAndTheRemedy() throws IOException {
+        assertThat(validate("IP,Subnet\n10.1.2.3,10.1.0.0/16\n", "").failed(78))
+                .contains("sources_file: ", "allowed.csv: line 2: column 2 (Subnet)", "delete the others");
+        assertThat(validate(MARKS, COUNT).failed(78)).contains("allowed.csv: line 2: ", "denied.csv: line 1: ");
+        assertThat(validate(DECIMAL_PREFIX, TICKETS).failed(78))
+                .contains("allowed.csv: line 2: ", "denied.csv: line 2: ");
+        assertThat(validate(ALLOW_AND_DENY, ALLOW_AND_DENY).failed(78))
+                .contains("allowed.csv: line 2: column 2 (Deny)", "denied.csv: line 2: column 2 (Deny)");
     }
 
     @Test
-    void aFileNeverAdmitsItsColumnOfDenials() throws IOException {
-        assertThat(validate(ALLOW_AND_DENY, "")).contains("allowed.csv: line 2: ", "column 2 (Deny)");
-        assertThat(allowed()).containsExactly("10.1.0.0/16");
-        assertThat(validate("Deny\n10.0.0.1\n", "")).contains("allowed.csv: line 2: ");
-        assertThat(allowed()).isEmpty();
+    void aColumnOfDenialsIsAMistakeOnlyInTheFileOfAnAllowList() throws IOException {
+        var table = "Deny\n10.0.0.1\n";
+        validate("127.0.0.1\n", table).ok();
+
+        assertThat(validate(table, table).failed(78))
+                .contains("allowed.csv: line 2: ")
+                .doesNotContain("denied.csv");
     }
 
     @Test
     void validateNamesWhatAFileLeavesOutAndWhatMeansAllOfIpv4() throws IOException {
-        assertThat(validate(GERMAN, BOGONS))
+        var result = validate(GERMAN, BOGONS);
+
+        assertThat(result.ok()).contains("valid");
+        assertThat(result.err())
                 .contains("allowed.csv: 2 sources from column 1 (IP-Adresse)", "column 2 (Aktiv)")
                 .contains("denied.csv: line 2: ", "all of IPv4");
-        assertThat(validate("# offices\n127.0.0.1\n", "")).isEmpty();
+        assertThat(validate("# offices\n127.0.0.1\n", "").err()).isEmpty();
     }
 
     @Test
@@ -129,8 +132,8 @@ class TablesIT extends CommandFixture {
                 .doesNotContain("1111");
     }
 
-    /// Standard error of `usher validate`, which must succeed, for a cluster with these lists.
-    private String validate(String allowed, String denied) throws IOException {
+    /// Runs `usher validate` for a cluster with these lists.
+    private Result validate(String allowed, String denied) throws IOException {
         Files.writeString(folder.resolve("allowed.csv"), allowed);
         Files.writeString(folder.resolve("denied.csv"), denied);
         var file = Files.writeString(folder.resolve("lists.yaml"), """
@@ -141,19 +144,7 @@ class TablesIT extends CommandFixture {
                     directors: ["127.0.0.1:1"]
                     access: {restriction: {enabled: true, sources_file: allowed.csv}, deny_file: denied.csv}
                 """);
-        var result = run("validate " + file);
-        assertThat(result.ok()).contains("valid");
-        return result.err();
-    }
-
-    private List<String> allowed() {
-        var cluster = GatewayConfiguration.loadToRun(folder.resolve("lists.yaml"))
-                .value()
-                .clusters()
-                .getFirst();
-        return Objects.requireNonNull(cluster.access().restriction().sourcesFile()).sources().stream()
-                .map(IpRange::text)
-                .toList();
+        return run("validate " + file);
     }
 
     private String post(String operation, String text) throws IOException, InterruptedException {

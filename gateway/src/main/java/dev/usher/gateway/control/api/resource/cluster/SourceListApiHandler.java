@@ -29,8 +29,7 @@ public record SourceListApiHandler(Vertx vertx) {
     }
 
     private static Sources read(String text, boolean allowList) {
-        var reading = SourceListReader.read(text, IpRangeListReader.COUNT_MAX, allowList)
-                .requireUnambiguous();
+        var reading = SourceListReader.read(text, IpRangeListReader.COUNT_MAX, allowList);
         return new Sources(
                 IpRange.distinct(reading.sources()).stream().map(IpRange::text).toList(),
                 reading.notes().notes(),

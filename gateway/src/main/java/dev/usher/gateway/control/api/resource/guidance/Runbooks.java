@@ -35,7 +35,7 @@ final class Runbooks {
             Map.entry("duplicate_sidecar", RUNBOOKS + "ushersidecarduplicated"),
             Map.entry("gateway_isolated", RUNBOOKS + "usherdirectorunreachable"),
             Map.entry("reload_rejected", RUNBOOKS + "usherconfigurationrefused"),
-            Map.entry("list_ambiguous", "reference/access-details.md#ambiguous-tables"),
+            Map.entry("list_ambiguous", "reference/access-details.md#formats-of-source-lists"),
             Map.entry("senders_locked_out", RUNBOOKS + "a-change-has-locked-out-senders"),
             Map.entry("certificate_changed", RUNBOOKS + "a-renewed-certificate-has-lost-something"),
             Map.entry("certificate_expiring", RUNBOOKS + "ushercertificateexpiring"),
