@@ -1,5 +1,6 @@
 package dev.usher.gateway.fuzz;
 
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.SourceList;
@@ -48,7 +49,7 @@ public final class SourceListFuzz {
     }
 
     private static SourceReading read(byte[] data, boolean allowList) throws IOException {
-        return SourceListReader.read(SourceListReader.decode(new ByteArrayInputStream(data)), SOURCES_MAX, allowList);
+        return SourceListReader.read(TextDecoder.decode(new ByteArrayInputStream(data)), SOURCES_MAX, allowList);
     }
 
     private static void checkMessages(SourceReading reading) {

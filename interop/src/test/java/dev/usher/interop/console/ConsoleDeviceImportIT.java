@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +47,27 @@ class ConsoleDeviceImportIT extends BrowserTestCase {
 
         assertThat(api().items("/devices?limit=1000")).hasSize(300);
         assertThat(form.row("fw-0")).containsText("Firewall; Zürich");
+    }
+
+    @Test
+    void aFileInWindows1252IsReadButNoValueIsMisread() {
+        var form = new FormPage(open("/devices"));
+        form.click("Import…");
+
+        chooseInWindows1252(form, "Name;Type;Site\r\nfw-1;Zähler;Köln\r\n");
+        assertThat(form.field("Rows")).hasValue(Pattern.compile("fw-1"));
+        form.click("Check rows");
+        form.assertShows("has a character that is not UTF-8");
+
+        chooseInWindows1252(form, "Name;Type;Site\r\nfw-2;meter;Köln\r\n");
+        assertThat(form.field("Rows")).hasValue(Pattern.compile("fw-2"));
+        form.click("Check rows");
+        form.assertShows("1 new, 0 updated, 0 unchanged.");
+    }
+
+    private static void chooseInWindows1252(FormPage form, String table) {
+        var bytes = table.getBytes(Charset.forName("windows-1252"));
+        form.field("Choose a CSV file…").setInputFiles(new FilePayload("devices.csv", "text/csv", bytes));
     }
 
     private static String table(int rows) {

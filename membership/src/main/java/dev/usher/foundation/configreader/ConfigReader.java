@@ -5,9 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -43,9 +40,6 @@ public final class ConfigReader {
         var secrets = new SecretResolver(folder == null ? file : folder, environment, Origin.FILE);
         try (var text = open(file)) {
             return read(file.toString(), text, secrets, reader);
-        } catch (ConfigException problem) {
-            boolean undecoded = problem.mistakes().getFirst().problem().equals(YamlNodeParser.NOT_UTF_8);
-            throw undecoded ? withMalformedByte(file, problem) : problem;
         } catch (IOException problem) {
             throw new ConfigException(
                     file.toString(), "", "cannot be read: " + problem + " (expected: a readable YAML file)");
@@ -155,24 +149,5 @@ public final class ConfigReader {
             throw new ConfigException(file.toString(), "", FILE_TOO_LARGE);
         }
         return decode(Files.newInputStream(file));
-    }
-
-    /// Returns an exception that names the position and value of the first byte that is not UTF-8, or `problem` if
-    /// it finds none. It reads the file again, because a decoder does not tell where it has failed.
-    private static ConfigException withMalformedByte(Path file, ConfigException problem) {
-        try {
-            var bytes = ByteBuffer.wrap(Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
-            var text = CharBuffer.allocate(bytes.remaining());
-            if (!StandardCharsets.UTF_8.newDecoder().decode(bytes, text, true).isError()) {
-                return problem;
-            }
-            var before = text.flip().toString();
-            int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
-            int column = before.length() - before.lastIndexOf('\n');
-            var found = YamlNodeParser.NOT_UTF_8 + "; the byte here is 0x%02X".formatted(bytes.get());
-            return new ConfigException(List.of(new ConfigMistake(file.toString(), line, column, "", found)));
-        } catch (IOException _) {
-            return problem;
-        }
     }
 }

@@ -166,12 +166,6 @@ public final class ConfigSection {
         return secret(key, secrets::resolve);
     }
 
-    /// Reads a password like [#optionalSecret], but keeps a leading byte order mark, and the line end of an
-    /// environment variable, as part of the password.
-    public @Nullable SecretText optionalPassword(String key) {
-        return secret(key, secrets::resolvePassword);
-    }
-
     /// Reads optional text that may contain secrets, such as a URL or `Bearer ${env:TOKEN}`. Mistakes do not show
     /// it.
     public @Nullable SecretText optionalTextWithSecrets(String key) {

@@ -3,7 +3,6 @@ package dev.usher.foundation.configreader;
 import dev.usher.foundation.configreader.ScalarParser.MistakeException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -144,14 +143,6 @@ final class SecretResolver {
     }
 
     SecretText resolve(String text) {
-        return resolve(text, false);
-    }
-
-    SecretText resolvePassword(String text) {
-        return resolve(text, true);
-    }
-
-    private SecretText resolve(String text, boolean password) {
         if (origin != Origin.FILE && text.contains("${")) {
             throw new MistakeException("(not shown) (expected: the secret itself, not a ${…} reference)");
         }
@@ -159,7 +150,7 @@ final class SecretResolver {
         if (reference.matches()) {
             var name = reference.group(2);
             count(0); // Beyond the limit, no further file is read.
-            return reference.group(1).equals("file") ? fromFile(name, password) : fromEnvironment(name, password);
+            return reference.group(1).equals("file") ? fromFile(name) : fromEnvironment(name);
         }
         if (text.contains("${")) {
             throw new MistakeException("(not shown) (expected: only ${file:path} or ${env:NAME}, without other text)");
@@ -197,14 +188,12 @@ final class SecretResolver {
         }
     }
 
-    private SecretText fromEnvironment(String name, boolean password) {
+    private SecretText fromEnvironment(String name) {
         var text = Objects.requireNonNullElse(environment.apply(name), "");
         count(text.length());
-        if (!password) {
-            // Remove a byte order mark and a final line end, which come from the file that set the
-            // variable. Text of several lines, such as PEM, keeps its line ends.
-            text = text.replaceFirst("^\uFEFF", "").replaceFirst("^([^\r\n]*+)[\r\n]++\\z", "$1");
-        }
+        // Remove a byte order mark and a final line end, which come from the file that set the
+        // variable. Text of several lines, such as PEM, keeps its line ends.
+        text = text.replaceFirst("^\uFEFF", "").replaceFirst("^([^\r\n]*+)[\r\n]++\\z", "$1");
         if (text.isEmpty()) {
             throw new MistakeException(
                     "${env:" + name + "} (expected: an environment variable that is set and not empty)");
@@ -212,18 +201,15 @@ final class SecretResolver {
         return new SecretText(text);
     }
 
-    private SecretText fromFile(String name, boolean password) {
+    private SecretText fromFile(String name) {
         try {
             var file = resolvePath(name);
             if (!Files.isRegularFile(file)) {
                 throw new IOException("not a file");
             }
-            var bytes = read(file, name);
-            var mark = password && new String(bytes, StandardCharsets.UTF_8).startsWith("\uFEFF") ? "\uFEFF" : "";
-            var text = mark
-                    + new YamlUnicodeReader(new ByteArrayInputStream(bytes))
-                            .readAllAsString()
-                            .stripTrailing();
+            var text = new YamlUnicodeReader(new ByteArrayInputStream(read(file, name)))
+                    .readAllAsString()
+                    .stripTrailing();
             if (text.isEmpty()) {
                 throw new MistakeException("${file:" + name + "} (expected: a file that is not empty)");
             }

@@ -40,7 +40,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 final class YamlNodeParser {
 
     static final int DEPTH_MAX = 32;
-    static final String NOT_UTF_8 = "not UTF-8 (expected: YAML in UTF-8)";
+    private static final String NOT_UTF_8 = "not UTF-8 (expected: YAML in UTF-8)";
 
     private static final int VALUES_MAX = 2_000_000;
     private static final int KEY_LENGTH_MAX = 1024;

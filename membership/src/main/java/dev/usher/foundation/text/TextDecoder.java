@@ -13,6 +13,9 @@ import org.apache.commons.io.input.XmlStreamReader;
 /// are ASCII, so they are read correctly whatever its comments and labels hold. A caller that keeps free text must
 /// refuse a value with that character. YAML and secrets are read by `ConfigReader.decode`, which refuses such a byte.
 public final class TextDecoder {
+    /// The end of a message about a value for which [#hasUndecoded] is true.
+    public static final String UNDECODED =
+            "a character that is not UTF-8 (expected: only ASCII there, or a file that is saved as UTF-8)";
 
     private TextDecoder() {}
 
@@ -30,5 +33,10 @@ public final class TextDecoder {
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);
         }
+    }
+
+    /// Whether `text` has the character that stands for a byte which could not be decoded.
+    public static boolean hasUndecoded(String text) {
+        return text.indexOf('\uFFFD') >= 0;
     }
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.config.shared.CsvDelimiter;
 import dev.usher.gateway.core.net.AddressInText;
@@ -222,6 +223,8 @@ public final class DeviceListReader {
             }
             if (columns.get(i).equals(IGNORED)) {
                 leaveOutCell(line, i, cell);
+            } else if (TextDecoder.hasUndecoded(cell)) {
+                throw new IllegalArgumentException(columns.get(i) + ": " + cell + " has " + TextDecoder.UNDECODED);
             } else {
                 device.put(columns.get(i), cell);
             }

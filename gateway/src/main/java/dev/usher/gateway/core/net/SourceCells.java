@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.net;
 
+import dev.usher.foundation.text.TextDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,9 +15,12 @@ final class SourceCells {
             "(?:\\d{1,3}\\.\\d{1,3}(?:\\.\\d{1,3}(?!\\d)|/\\d)|\\d\\w{0,8}(?:\\.\\w{1,9}){2}\\.\\d"
                     + "|(?:\\d{1,3}\\.){1,2}\\*|\\[?(?:[\\p{XDigit}:]{0,40}::|(?:\\p{XDigit}{1,5}:){6}|\\p{XDigit}{4}:\\p{XDigit}{1,4}:))";
 
-    private static final Pattern ADDRESS = Pattern.compile(ADDRESS_START);
+    /// A no-break space or a dash of Windows-1252 is decoded as U+FFFD. This pattern and [#UNCLEAR_END] keep that
+    /// character with the address, so that [#parse] reports it.
+    private static final Pattern ADDRESS = Pattern.compile("\uFFFD?" + ADDRESS_START);
+
     private static final Pattern RANGE_SIGN = Pattern.compile(" ?(?:\\p{Pd}|\\.\\.| to ) ?(?=" + ADDRESS_START + ")");
-    private static final Pattern UNCLEAR_END = Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*");
+    private static final Pattern UNCLEAR_END = Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*|[^ ]+ \uFFFD ?\\d+\\b.*");
     private static final Pattern SPACES = Pattern.compile("[\\s,;]+");
     private static final Pattern MASK = Pattern.compile("(255|0)(\\.\\d{1,3}){3}|/\\d{1,3}");
     private static final Pattern ONLY_SOURCE = Pattern.compile("[\\p{XDigit}\\p{Pd}\\h.:/*\\[\\]to]*");
@@ -134,7 +138,9 @@ final class SourceCells {
     static IpRange parse(String text) {
         if (!ONLY_SOURCE.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "other text is joined to the address (expected: a space or a delimiter between them)");
+                    TextDecoder.hasUndecoded(text)
+                            ? "the source has " + TextDecoder.UNDECODED
+                            : "other text is joined to the address (expected: a space or a delimiter between them)");
         }
         return TypedIpRange.parse(text);
     }

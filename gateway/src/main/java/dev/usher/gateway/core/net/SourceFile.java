@@ -2,6 +2,7 @@ package dev.usher.gateway.core.net;
 
 import dev.usher.foundation.memory.HeapFullException;
 import dev.usher.foundation.memory.HeldValues;
+import dev.usher.foundation.text.TextDecoder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public record SourceFile(Path path, SourceList sources, TableNotes contentNotes,
 
     private static SourceFile parse(Path path, boolean mayBeEmpty) throws IOException {
         try (var in = new SourceFileBytes(path)) {
-            var reading = SourceListReader.read(SourceListReader.decode(in), SOURCES_MAX, !mayBeEmpty);
+            var reading = SourceListReader.read(TextDecoder.decode(in), SOURCES_MAX, !mayBeEmpty);
             if (reading.sources().isEmpty() && !mayBeEmpty) {
                 throw new IllegalArgumentException("no source in it (expected: at least one)");
             }

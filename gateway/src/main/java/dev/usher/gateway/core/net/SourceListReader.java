@@ -1,16 +1,11 @@
 package dev.usher.gateway.core.net;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,16 +64,6 @@ public final class SourceListReader {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-    }
-
-    /// Returns a reader that decodes `bytes` as UTF-16 if they begin with its byte order mark, and otherwise as
-    /// UTF-8. The code pages of Windows differ from UTF-8 only in the labels, not in the addresses.
-    public static Reader decode(InputStream bytes) throws IOException {
-        var in = new PushbackInputStream(bytes, 2);
-        var start = in.readNBytes(2);
-        in.unread(start);
-        boolean wide = Set.of("\377\376", "\376\377").contains(new String(start, StandardCharsets.ISO_8859_1));
-        return new InputStreamReader(in, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
     private SourceReading readAll() throws IOException {

@@ -33,11 +33,11 @@ import dev.usher.membership.protocol.proto.Status;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
-import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -144,13 +144,17 @@ public abstract class CommandFixture {
     }
 
     public final Result run(String line, String input) {
-        return run(line, new StringReader(input));
+        return run(line, input.getBytes(StandardCharsets.UTF_8));
     }
 
-    public final Result run(String line, Reader input) {
+    public final Result run(String line, byte[] input) {
+        return run(line, new ByteArrayInputStream(input));
+    }
+
+    public final Result run(String line, InputStream input) {
         var out = new StringWriter();
         var err = new StringWriter();
-        var terminal = new Terminal(new BufferedReader(input), new PrintWriter(out), new PrintWriter(err), null);
+        var terminal = new Terminal(input, new PrintWriter(out), new PrintWriter(err), null);
         var context =
                 new CommandEnvironment(terminal, environment, commandTime, sleeper, ZoneOffset.UTC, new Random(7));
         return new Result(Usher.execute(context, line.split(" ", -1)), out.toString(), err.toString());

@@ -26,10 +26,10 @@ class TypedCommandInputTest {
     }
 
     @Test
-    void aPipedPasswordKeepsItsByteOrderMark() throws IOException {
+    void aPipedPasswordLosesItsByteOrderMark() throws IOException {
         var out = new PrintWriter(Writer.nullWriter());
 
-        assertThat(Terminal.piped("\uFEFFsecret\r\n", out, out).readSecret("")).isEqualTo("\uFEFFsecret");
+        assertThat(Terminal.piped("\uFEFFsecret\r\n", out, out).readSecret("")).isEqualTo("secret");
     }
 
     @Test

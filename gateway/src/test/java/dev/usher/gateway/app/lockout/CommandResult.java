@@ -6,9 +6,7 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.base.CommandEnvironment;
 import dev.usher.gateway.app.cli.base.Terminal;
-import java.io.BufferedReader;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -23,8 +21,7 @@ record CommandResult(int code, String out, String err) {
     static CommandResult answering(String input, Map<String, String> environment, String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        var terminal =
-                new Terminal(new BufferedReader(Reader.of(input)), new PrintWriter(out), new PrintWriter(err), null);
+        var terminal = Terminal.piped(input, new PrintWriter(out), new PrintWriter(err));
         var time = new FakeTicker();
         int code = Usher.execute(
                 new CommandEnvironment(terminal, environment, time, time::advance, ZoneOffset.UTC, new Random(7)),

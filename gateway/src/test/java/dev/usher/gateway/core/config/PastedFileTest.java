@@ -58,10 +58,10 @@ class PastedFileTest {
     }
 
     @Test
-    void aByteOfAnotherEncodingHasItsLine() throws IOException {
+    void aByteOfAnotherEncodingIsRefused() throws IOException {
         Files.writeString(file, "version: 1\nlisteners:\u00A0[]", StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> GatewayConfiguration.load(file)).hasMessageContainingAll(":2:11: not UTF-8", "0xA0");
+        assertThatThrownBy(() -> GatewayConfiguration.load(file)).hasMessageContainingAll(file.toString(), "not UTF-8");
     }
 
     @Test

@@ -217,8 +217,8 @@ class TypedInputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"${env:PORT}, 9000\\r\\n", "${file:password}, \\uFEFFa"})
-    void aPasswordKeepsItsInvisibleCharacters(String reference, String escaped) throws IOException {
+    @CsvSource({"${env:PORT}, 9000", "${file:password}, a"})
+    void aPasswordLosesItsByteOrderMarkAndItsLineEnd(String reference, String clean) throws IOException {
         Files.writeString(folder.resolve("password"), "\uFEFFa\n");
         Function<String, GatewayConfiguration> withPassword = password -> GatewayConfiguration.parse(
                         "gateway.yaml",
@@ -227,7 +227,7 @@ class TypedInputTest {
                         ENVIRONMENT::get)
                 .value();
 
-        assertThat(withPassword.apply(reference)).isEqualTo(withPassword.apply('"' + escaped + '"'));
+        assertThat(withPassword.apply(reference)).isEqualTo(withPassword.apply('"' + clean + '"'));
     }
 
     @ParameterizedTest

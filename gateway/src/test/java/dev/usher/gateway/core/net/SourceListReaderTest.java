@@ -3,6 +3,7 @@ package dev.usher.gateway.core.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -88,7 +89,7 @@ class SourceListReaderTest {
         var bytes =
                 ((marked ? "\uFEFF" : "") + "IP\tSite\r\n\r\n10.0.0.1\tKöln\r\n").getBytes(Charset.forName(charset));
 
-        var list = SourceListReader.read(SourceListReader.decode(new ByteArrayInputStream(bytes)), 1, false)
+        var list = SourceListReader.read(TextDecoder.decode(new ByteArrayInputStream(bytes)), 1, false)
                 .sources();
 
         assertThat(list).containsExactly(IpRange.parse("10.0.0.1"));

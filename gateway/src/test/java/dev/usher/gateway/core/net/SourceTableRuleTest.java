@@ -3,6 +3,7 @@ package dev.usher.gateway.core.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -132,7 +133,7 @@ class SourceTableRuleTest {
             """)
     void spreadsheetsOfAnyLanguageGiveTheSameList(String charset, String text, String heading) throws IOException {
         var saved = text.replace("^", "\uFEFF").replace("~", "\r\n").replace('→', '\t');
-        var in = SourceListReader.decode(new ByteArrayInputStream(saved.getBytes(Charset.forName(charset))));
+        var in = TextDecoder.decode(new ByteArrayInputStream(saved.getBytes(Charset.forName(charset))));
 
         var reading = SourceListReader.read(in, 10, true);
 

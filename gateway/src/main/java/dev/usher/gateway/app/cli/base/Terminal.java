@@ -1,31 +1,46 @@
 package dev.usher.gateway.app.cli.base;
 
-import java.io.BufferedReader;
+import dev.usher.foundation.configreader.ConfigReader;
+import java.io.ByteArrayInputStream;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.io.StringReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Standard input, output and error of a command.
-///
-/// @param in piped input; secrets are read from `console` instead if there is one
-/// @param console null when no terminal is attached
-public record Terminal(
-        BufferedReader in,
-        PrintWriter out,
-        PrintWriter err,
-        @Nullable Console console) {
-
+/// Standard input, output and error of a command. *Confined to one thread.*
+public final class Terminal {
     private static final int LINE_MAX = 4096;
+
+    private final InputStream in;
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final @Nullable Console console;
+
+    /// Reads the answers to questions. It looks for no byte order mark, as that would wait for more than `y` and a
+    /// line end.
+    private final Reader answers;
+
+    /// Creates a terminal of these streams.
+    ///
+    /// @param console null when no terminal is attached
+    public Terminal(InputStream in, PrintWriter out, PrintWriter err, @Nullable Console console) {
+        this.in = in;
+        this.out = out;
+        this.err = err;
+        this.console = console;
+        this.answers = new InputStreamReader(in, StandardCharsets.UTF_8);
+    }
 
     public static Terminal system() {
         return new Terminal(
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
+                System.in,
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 Optional.ofNullable(System.console())
@@ -35,17 +50,40 @@ public record Terminal(
 
     /// A terminal without a console, for input that another program pipes in.
     public static Terminal piped(String in, PrintWriter out, PrintWriter err) {
-        return new Terminal(new BufferedReader(new StringReader(in)), out, err, null);
+        return new Terminal(new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)), out, err, null);
     }
 
-    /// Reads a secret from the console, without echo, else the next line of input. Null at the end of the
-    /// input.
+    /// The bytes of standard input, which a command decodes as it would those of a file.
+    public InputStream in() {
+        return in;
+    }
+
+    public PrintWriter out() {
+        return out;
+    }
+
+    public PrintWriter err() {
+        return err;
+    }
+
+    /// The attached terminal; null if there is none.
+    public @Nullable Console console() {
+        return console;
+    }
+
+    /// Reads a secret from the console, without echo. Without a console, the secret is the first line of the input,
+    /// which is decoded like a file of secrets. Returns null at the end of the input.
     public @Nullable String readSecret(String question) throws IOException {
         if (console != null) {
             var typed = console.readPassword("%s", question);
             return typed == null ? null : new String(typed);
         }
-        return readLine();
+        try {
+            return readLine(ConfigReader.decode(in));
+        } catch (CharacterCodingException problem) {
+            throw new IOException(
+                    "standard input: not UTF-8 (expected: text in UTF-8, or in UTF-16 with a byte order mark)", problem);
+        }
     }
 
     /// Prints `question` on standard error, and returns the line that the user answers, or an empty text at the
@@ -53,7 +91,7 @@ public record Terminal(
     public String ask(String question) throws IOException {
         err.print(question);
         err.flush();
-        return Objects.requireNonNullElse(readLine(), "").strip();
+        return Objects.requireNonNullElse(readLine(answers), "").strip();
     }
 
     /// Asks the user `question`, and returns whether the answer is `y` or `yes`.
@@ -61,9 +99,9 @@ public record Terminal(
         return ask(question + " [y/N] ").matches("(?i)y|yes");
     }
 
-    private @Nullable String readLine() throws IOException {
+    private static @Nullable String readLine(Reader text) throws IOException {
         var line = new StringBuilder();
-        for (var next = in.read(); next != '\n'; next = in.read()) {
+        for (var next = text.read(); next != '\n'; next = text.read()) {
             if (next < 0) {
                 return line.isEmpty() ? null : line.toString();
             }

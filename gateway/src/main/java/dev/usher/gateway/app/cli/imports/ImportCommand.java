@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.cli.imports;
 
-import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.YamlDocument;
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.app.cli.api.ChangeWarnings;
 import dev.usher.gateway.app.cli.api.KnownNames;
 import dev.usher.gateway.app.cli.base.BaseCommand;
@@ -102,9 +102,8 @@ public final class ImportCommand extends BaseCommand.Group {
     }
 
     static String text(BaseCommand command, Path file) {
-        try (var in = file.toString().equals("-")
-                ? command.context().terminal().in()
-                : ConfigReader.decode(Files.newInputStream(file))) {
+        try (var in = TextDecoder.decode(
+                file.toString().equals("-") ? command.context().terminal().in() : Files.newInputStream(file))) {
             var text = ManifestEntry.readText(in);
             if (text.length() > YamlDocument.CHARACTERS_MAX) {
                 throw command.wrongUsage(
@@ -112,7 +111,7 @@ public final class ImportCommand extends BaseCommand.Group {
             }
             return text;
         } catch (IOException _) {
-            throw command.wrongUsage("--file: " + file + " (expected: a readable file in UTF-8)");
+            throw command.wrongUsage("--file: " + file + " (expected: a readable file)");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli.imports;
 
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.app.cli.api.ApiCommand;
 import dev.usher.gateway.app.cli.base.BaseCommand;
 import dev.usher.gateway.app.cli.printer.LockoutPrinter;
@@ -131,9 +132,10 @@ public final class SourcesCommand extends BaseCommand.Group {
         /// open, as a question may follow.
         private SourceReading read(Path list) throws IOException {
             if (list.toString().equals("-")) {
-                return SourceListReader.read(context().terminal().in(), IpRangeListReader.COUNT_MAX, admits());
+                var in = TextDecoder.decode(context().terminal().in());
+                return SourceListReader.read(in, IpRangeListReader.COUNT_MAX, admits());
             }
-            try (var in = SourceListReader.decode(Files.newInputStream(list))) {
+            try (var in = TextDecoder.decode(Files.newInputStream(list))) {
                 return SourceListReader.read(in, IpRangeListReader.COUNT_MAX, admits());
             }
         }

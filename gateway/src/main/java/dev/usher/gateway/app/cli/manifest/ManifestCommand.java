@@ -48,7 +48,7 @@ public abstract class ManifestCommand extends ApiCommand {
         var documents = new ArrayList<YamlDocument>();
         for (var file : files) {
             boolean input = file.toString().equals("-");
-            try (var in = input ? context().terminal().in() : ConfigReader.decode(Files.newInputStream(file))) {
+            try (var in = ConfigReader.decode(input ? context().terminal().in() : Files.newInputStream(file))) {
                 documents.add(new YamlDocument(
                         input ? "stdin" : file.toString(),
                         ManifestEntry.readText(in),

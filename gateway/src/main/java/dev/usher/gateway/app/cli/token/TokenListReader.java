@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli.token;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.app.cli.base.TypedAttributes;
 import dev.usher.gateway.core.config.shared.CsvDelimiter;
 import dev.usher.gateway.core.net.LineNumbers;
@@ -68,7 +69,7 @@ public final class TokenListReader {
                 throw mistake("", "at most " + CsvDelimiter.LINE_CHARACTERS_MAX + " characters");
             }
             if (!CsvDelimiter.isBlankOrComment(line)) {
-                entries.add(readEntry(line));
+                entries.add(readDecodedEntry(line));
             } else if (DIGEST.matcher(line).find()
                     || (headerLine > 0 && delimiters.getFirst().fills(line, columns.size()))) {
                 warnings.addCommentRow(lineNumber);
@@ -144,6 +145,14 @@ public final class TokenListReader {
         if (!NameSyntax.isValid(name) || (!name.equals(PAIRS_COLUMN) && Collections.frequency(columns, name) > 1)) {
             throw mistake(": column " + name, "each heading once, of " + NameSyntax.EXPECTED);
         }
+    }
+
+    private Entry readDecodedEntry(String line) {
+        // Only a comment at the end of a line may have such a character, as all else belongs to the token.
+        if (TextDecoder.hasUndecoded(line.split("\\h#", 2)[0])) {
+            throw new IllegalArgumentException("--file: line " + lineNumber + " has " + TextDecoder.UNDECODED);
+        }
+        return readEntry(line);
     }
 
     private Entry readEntry(String line) {

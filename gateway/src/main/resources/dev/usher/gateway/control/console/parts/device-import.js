@@ -50,16 +50,19 @@ function fields(form) {
   `;
 }
 
-/** @param {File} file */
+/**
+ * Reads a file as UTF-8, or in the encoding of its byte order mark. The gateway refuses a value with a byte that is not valid in it.
+ * @param {File} file
+ * @returns {Promise<string>}
+ */
 async function textOf(file) {
   if (file.size > FILE_BYTES_MAX) throw new ApiError(413, { detail: 'The file is larger than 1 MiB. Split it.' });
-  try {
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    const encoding = { 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8';
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new ApiError(415, { detail: 'The file cannot be read as text. Save it as CSV in UTF-8.' });
-  }
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(new ApiError(400, { detail: 'The file cannot be read. Choose it again.' }));
+    reader.readAsText(file);
+  });
 }
 
 /** @type {(batch: Batch, query?: object) => Promise<Answer>} */

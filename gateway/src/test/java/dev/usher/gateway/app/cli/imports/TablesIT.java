@@ -9,11 +9,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the commands and the API say of the tables that they read.
 class TablesIT extends CommandFixture {
@@ -130,6 +134,50 @@ class TablesIT extends CommandFixture {
         assertThat(result.err())
                 .contains("warning: line 3: ", "left out: line 1")
                 .doesNotContain("1111");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "windows-1252,false"})
+    void everyTableIsReadInEachEncodingFromAFileAndFromStandardInput(String encoding, boolean marked)
+            throws IOException {
+        var tables = Map.of(
+                "sources add made", "Straße;IP\r\nKönigsallee;10.0.0.1\r\n",
+                "import devices", "Name;Café;Type\r\nfw;René;firewall\r\n",
+                "import tokens --cluster made", "# für Köln\r\nhec " + "1".repeat(64) + " tenant=red # José\r\n");
+
+        for (var table : tables.entrySet()) {
+            var bytes = ((marked ? "\uFEFF" : "") + table.getValue()).getBytes(Charset.forName(encoding));
+            var file = Files.write(folder.resolve("table.csv"), bytes);
+
+            assertThat(run(table.getKey() + " -f " + file).ok()).containsAnyOf("+10.0.0.1", "1 imported");
+            assertThat(run(table.getKey() + " -f -", bytes).ok()).containsAnyOf("is unchanged", "1 unchanged");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true"})
+    void theTypeOfADeviceKeepsItsLetters(String encoding, boolean marked) {
+        var table = (marked ? "\uFEFF" : "") + "name,type\nfw,Zähler 東京\n";
+
+        run("import devices -f -", table.getBytes(Charset.forName(encoding))).ok();
+
+        assertThat(run("get devices -o json").ok()).contains("Zähler 東京");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            import devices | name,type~fw,Zähler
+            import tokens --cluster made | name,digest,tenant~a,@,Köln
+            import tokens --cluster made | ~a @ tenant=“red”
+            sources add made | ~10.0.0.1–10.0.0.9
+            sources add made | ~10.0.0.1 – 10.0.0.9
+            sources add made | ~10.0.0.1 – 9
+            sources add made | site,ip~Rome,\u00A010.0.0.1
+            """)
+    void aValueOfWindows1252ThatIsNotAsciiIsRefusedWithTheCause(String command, String table) {
+        var bytes = table.replace('~', '\n').replace("@", "1".repeat(64)).getBytes(Charset.forName("windows-1252"));
+
+        assertThat(run(command + " -f -", bytes).failed(2)).contains("line 2", "not UTF-8", "saved as UTF-8");
     }
 
     /// Runs `usher validate` for a cluster with these lists.

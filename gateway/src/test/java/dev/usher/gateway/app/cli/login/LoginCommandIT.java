@@ -11,12 +11,15 @@ import dev.usher.gateway.testkit.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LoginCommandIT extends CommandFixture {
 
@@ -47,6 +50,25 @@ class LoginCommandIT extends CommandFixture {
         assertThat(run("get devices").failed(1)).contains("Log in again");
         run("login --password-stdin", TestOperators.PASSWORD).ok();
         assertThat(run("get devices").ok()).contains("switch");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aPasswordFileWithAByteOrderMarkLogsIn(String encoding) {
+        run("logout").ok();
+        var file = ("\uFEFF" + TestOperators.PASSWORD + "\r\n").getBytes(Charset.forName(encoding));
+
+        run("login --password-stdin", file).ok();
+
+        run("get devices").ok();
+    }
+
+    @Test
+    void aPasswordInACodePageIsRefusedWithTheCause() {
+        var file = "Grüezi mitenand\n".getBytes(Charset.forName("windows-1252"));
+
+        assertThat(run("login --password-stdin", file).failed(1)).contains("standard input: not UTF-8");
+        assertThat(run("password", file).failed(1)).contains("standard input: not UTF-8");
     }
 
     @Test

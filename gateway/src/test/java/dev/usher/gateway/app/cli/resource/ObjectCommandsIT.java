@@ -6,8 +6,7 @@ import dev.usher.gateway.app.cli.CommandFixture;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.StringReader;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,9 +100,9 @@ class ObjectCommandsIT extends CommandFixture {
     @Test
     void deleteKeepsAnObjectCreatedAgainDuringTheQuestion() {
         run("create device fw --type old").ok();
-        var answer = new StringReader("y\n") {
+        var answer = new ByteArrayInputStream(new byte[] {'y', '\n'}) {
             @Override
-            public int read(char[] buffer, int offset, int length) throws IOException {
+            public synchronized int read(byte[] buffer, int offset, int length) {
                 run("delete device fw --yes").ok();
                 run("create device fw --type theirs").ok();
                 return super.read(buffer, offset, length);

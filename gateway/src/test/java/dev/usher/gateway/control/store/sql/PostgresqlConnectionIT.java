@@ -23,6 +23,7 @@ import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestPostgresql;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -90,6 +91,24 @@ class PostgresqlConnectionIT {
     @AfterAll
     static void stopServer() throws IOException {
         server().close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aPasswordFileWithAByteOrderMarkLogsInWithMd5(String encoding) throws IOException {
+        var password = "\uFEFF" + TestPostgresql.PASSWORD + "\r\n";
+        Files.writeString(folder.resolve("password"), password, Charset.forName(encoding));
+        var text = """
+                url: postgresql://usher@127.0.0.1:%d/%s?connect_timeout=50
+                password: ${file:password}
+                secret_key: %s
+                """.formatted(shared().port(), shared().database(), "5e".repeat(32));
+
+        var settings = ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read);
+
+        try (var store = SqlStore.open(settings.value().databaseLocation(), Ticker.system())) {
+            assertThat(store.availability().problem()).isEmpty();
+        }
     }
 
     @Test
