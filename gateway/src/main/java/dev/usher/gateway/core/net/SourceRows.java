@@ -3,13 +3,14 @@ package dev.usher.gateway.core.net;
 import dev.usher.foundation.memory.HeapRoom;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Splits the text of a list into rows and cells, as RFC 4180 quotes them, and sets comments aside. It holds one row
-/// at a time. *Confined to one thread.*
-final class SourceRows {
+/// at a time. The tables of tokens and Devices are split by [#split]. *Confined to one thread.*
+public final class SourceRows {
     private static final int CHARACTERS_MAX = 64 << 20;
     private static final int ROW_CHARACTERS_MAX = 1 << 20;
 
@@ -21,20 +22,44 @@ final class SourceRows {
     private static final String ANY_DELIMITER = "\t;,|";
 
     private final Reader in;
-    private final char[] buffer = new char[8192];
+    private final char[] buffer;
+
+    /// Whether cells are free text, in which no sign begins a comment or is a spreadsheet's mark.
+    private final boolean freeText;
+
     private int position;
     private int limit;
     private int characters;
     private int rowStart;
     private int nextLine = 1;
     private int line;
-    private String delimiters = ANY_DELIMITER;
+    private String delimiters;
     private int firstDelimiter;
     private final StringBuilder rowDelimiters = new StringBuilder();
     private final StringBuilder comment = new StringBuilder();
 
     SourceRows(Reader in) {
+        this(in, 8192, ANY_DELIMITER, false);
+    }
+
+    private SourceRows(Reader in, int bufferLength, String delimiters, boolean freeText) {
         this.in = in;
+        this.buffer = new char[bufferLength];
+        this.delimiters = delimiters;
+        this.freeText = freeText;
+    }
+
+    /// Splits one line into cells of free text. Returns an empty list for an empty line, or if a quote is not closed
+    /// or text follows the closing quote.
+    public static List<String> split(String line, String delimiter) {
+        try {
+            var cells = new SourceRows(Reader.of(line), line.length() + 1, delimiter, true).next();
+            return cells == null ? List.of() : cells;
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /// The cells of the next row, without the spaces around them; null after the last row.
@@ -96,10 +121,20 @@ final class SourceRows {
     /// `Store #12`, the sign is text.
     private String cell(boolean mayBeComment) throws IOException {
         var cell = new StringBuilder();
+        boolean quoted = false;
+        // Where spaces are the delimiter, this makes a run of them count as one.
+        while (peek() == ' ' || peek() == '\uFEFF') {
+            take();
+        }
         while (!endsLine(peek()) && delimiters.indexOf(peek()) < 0) {
             int c = take();
             if (c == '"' && cell.isEmpty()) {
                 readQuoted(cell);
+                quoted = true;
+            } else if (freeText && quoted && c != ' ') {
+                throw new IllegalArgumentException("text follows a closing quote (expected: a delimiter)");
+            } else if (freeText) {
+                append(cell, c);
             } else if ((c == '#' || (c == '/' && peek() == '/'))
                     && (cell.isEmpty() ? mayBeComment : SourceCells.beginsWithAddress(cell))) {
                 comment.append((char) c);
@@ -112,7 +147,7 @@ final class SourceRows {
             }
         }
         var text = cell.toString().strip();
-        return text.endsWith("'") ? text.substring(0, text.length() - 1) : text;
+        return !freeText && text.endsWith("'") ? text.substring(0, text.length() - 1) : text;
     }
 
     private void readQuoted(StringBuilder cell) throws IOException {
@@ -127,9 +162,10 @@ final class SourceRows {
         }
     }
 
-    /// Appends `c` to the cell unless it is an invisible format character, such as a byte order mark.
-    private static void append(StringBuilder cell, int c) {
-        if (Character.getType(c) != Character.FORMAT) {
+    /// Appends `c` to the cell unless it is an invisible format character, such as a byte order mark. Free text
+    /// keeps those, as some scripts need them.
+    private void append(StringBuilder cell, int c) {
+        if (freeText || Character.getType(c) != Character.FORMAT) {
             cell.append((char) c);
         }
     }

@@ -37,7 +37,7 @@ class DeviceImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"name,type\nfw,PA, 440", "name,type\nfw,\"PA", "\nname,address,ip", "\nGerät;Typ"})
+    @ValueSource(strings = {"name,type\nfw,PA, 440", "name,type\nfw,\"PA", "name,type\nfw,\"PA\" 440", "\nname,address,ip", "\nGerät;Typ"})
     void whatIsAmbiguousIsAMistakeOfItsLine(String text) {
         assertThat(DeviceListReader.read(text).mistakes()).containsOnlyKeys(2);
     }
@@ -56,6 +56,14 @@ class DeviceImportTest {
 
         assertThat(table.devices()).map(row -> row.device().getString("name")).containsExactly("fw");
         assertThat(table.notes().warnings()).singleElement().asString().startsWith("line 2: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#2", "'s-Gravenhage'", "=x", "10.0.0.1 // lab", "19\" rack", "a\u200Cb"})
+    void aTypeKeepsTheSignsThatAListOfSourcesDrops(String type) {
+        var table = DeviceListReader.read("name,type\nfw," + type);
+
+        assertThat(table.devices()).map(row -> row.device().getString("type")).containsExactly(type);
     }
 
     @Test

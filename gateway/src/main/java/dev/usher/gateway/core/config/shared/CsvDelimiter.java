@@ -1,11 +1,11 @@
 package dev.usher.gateway.core.config.shared;
 
 import dev.usher.foundation.configreader.TypedText;
-import java.util.ArrayList;
+import dev.usher.gateway.core.net.SourceRows;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Splits a line of a table, as spreadsheets save it, into its cells. The imports of tokens and Devices use it.
+/// The delimiters that the imports of tokens and Devices try on a line of a table. [SourceRows] splits the line.
 public enum CsvDelimiter {
     COMMA(","),
     SEMICOLON(";"),
@@ -20,12 +20,10 @@ public enum CsvDelimiter {
 
     private static final Pattern BLANK_OR_COMMENT = Pattern.compile("[\\h,;|\"]*|\"?#.*|sep=.?");
 
-    /// One cell of RFC 4180 and the delimiter after it.
-    private final Pattern cell;
+    private final String delimiter;
 
     CsvDelimiter(String delimiter) {
-        cell = Pattern.compile("[ \uFEFF]*+(?:\"(?<quoted>(?:[^\"]|\"\")*+)\" *?|(?!\")(?<plain>[^%1$s]*+))(?:[%1$s]|$)"
-                .formatted(delimiter));
+        this.delimiter = delimiter;
     }
 
     public static boolean isBlankOrComment(String line) {
@@ -42,19 +40,10 @@ public enum CsvDelimiter {
                 && cells.stream().filter(cell -> !cell.isEmpty()).count() > 1;
     }
 
-    /// Splits a line into its cells, without their quotes and outer blanks. Returns an empty list for an empty
-    /// line, or if a quote is not closed or text follows the closing quote.
+    /// Splits a line into its cells, without their quotes and outer blanks, and without an empty last cell. Returns an
+    /// empty list for an empty line, or if a quote is not closed or text follows the closing quote.
     public List<String> cells(String line) {
-        var cells = new ArrayList<String>();
-        for (var next = cell.matcher(line);
-                next.regionStart() < line.length();
-                next.region(next.end(), line.length())) {
-            if (!next.lookingAt()) {
-                return List.of();
-            }
-            var quoted = next.group("quoted");
-            cells.add(TypedText.strip(quoted == null ? next.group("plain") : quoted.replace("\"\"", "\"")));
-        }
-        return cells;
+        var cells = SourceRows.split(line, delimiter).stream().map(TypedText::strip).toList();
+        return cells.size() > 1 && cells.getLast().isEmpty() ? cells.subList(0, cells.size() - 1) : cells;
     }
 }
