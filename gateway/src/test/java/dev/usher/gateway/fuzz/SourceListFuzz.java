@@ -33,6 +33,10 @@ public final class SourceListFuzz {
             check(String.valueOf(mistake.getMessage()).matches("(?s)line [1-9]\\d*: .*expected.*"), "no clear message");
             check(single == null, "a source is refused");
             return;
+        } catch (IOException _) {
+            // The decoder refuses an XML document that declares an unknown encoding.
+            check(single == null, "a source is unreadable");
+            return;
         }
         var list = reading.sources();
         checkMessages(reading);

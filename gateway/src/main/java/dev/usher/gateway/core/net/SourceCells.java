@@ -20,7 +20,8 @@ final class SourceCells {
     private static final Pattern ADDRESS = Pattern.compile("\uFFFD?" + ADDRESS_START);
 
     private static final Pattern RANGE_SIGN = Pattern.compile(" ?(?:\\p{Pd}|\\.\\.| to ) ?(?=" + ADDRESS_START + ")");
-    private static final Pattern UNCLEAR_END = Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*|[^ ]+ \uFFFD ?\\d+\\b.*");
+    private static final Pattern UNCLEAR_END =
+            Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*|[^ ]+ \uFFFD ?\\d+\\b.*");
     private static final Pattern SPACES = Pattern.compile("[\\s,;]+");
     private static final Pattern MASK = Pattern.compile("(255|0)(\\.\\d{1,3}){3}|/\\d{1,3}");
     private static final Pattern ONLY_SOURCE = Pattern.compile("[\\p{XDigit}\\p{Pd}\\h.:/*\\[\\]to]*");

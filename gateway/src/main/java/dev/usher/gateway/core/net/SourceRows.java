@@ -77,7 +77,7 @@ public final class SourceRows {
         for (int after = firstDelimiter; !endsLine(after); after = take()) {
             rowDelimiters.append((char) after);
             cells.add(cell(hasAnyDelimiter()));
-            if (Integer.bitCount(cells.size()) == 1) {
+            if (!freeText && Integer.bitCount(cells.size()) == 1) {
                 HeapRoom.require(cells.size() * HEAP_BYTES_PER_CELL);
             }
         }

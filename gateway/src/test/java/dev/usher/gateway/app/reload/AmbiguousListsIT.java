@@ -59,7 +59,8 @@ class AmbiguousListsIT {
             assertThat(gateway.process().output()).contains("the last good list stays in force", REMEDY);
             assertFirstListsAreInForce();
 
-            assertThat(gateway.runCommand("reload", folder.resolve("gateway.yaml").toString()))
+            assertThat(gateway.runCommand(
+                            "reload", folder.resolve("gateway.yaml").toString()))
                     .isNotZero();
             assertThat(folder.resolve("usher.log")).content().contains(MISTAKE, REMEDY);
             assertFirstListsAreInForce();

@@ -25,6 +25,7 @@ class DeviceImportTest {
             strings = {
                 "fw,\"PA, 440\",10.0.0.1,",
                 "fw\tPA, 440\t10.0.0.1",
+                "```csv\nname;type;ip\nfw;PA, 440;10.0.0.1\n```",
                 "\uFEFFsep=;\r\nOur Devices by name and type;;\r\n;;\r\nIP Address;Site;Device Name;TYPE\r\n10.0.0.1;Rome; fw ;PA, 440;;\r\n",
                 "# name, address, type\nfw, 10.0.0.1, \"PA, 440\"\n# gone, 10.0.0.2, x",
                 "#|hostname|type|ip\n1|fw|PA, 440|10.0.0.1\nname,type"
@@ -37,7 +38,14 @@ class DeviceImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"name,type\nfw,PA, 440", "name,type\nfw,\"PA", "name,type\nfw,\"PA\" 440", "\nname,address,ip", "\nGerät;Typ"})
+    @ValueSource(
+            strings = {
+                "name,type\nfw,PA, 440",
+                "name,type\nfw,\"PA",
+                "name,type\nfw,\"PA\" 440",
+                "\nname,address,ip",
+                "\nGerät;Typ"
+            })
     void whatIsAmbiguousIsAMistakeOfItsLine(String text) {
         assertThat(DeviceListReader.read(text).mistakes()).containsOnlyKeys(2);
     }

@@ -65,7 +65,9 @@ class GeneratedTablesTest {
         for (var address : table.addresses) {
             var description = address + " in\n" + table.text + "\n" + reading;
             if (!list.contains(address.value)) {
-                assertThat(address.inComment).as("the list lacks %s", description).isTrue();
+                assertThat(address.inComment)
+                        .as("the list lacks %s", description)
+                        .isTrue();
                 assertThat(messages).as(description).anyMatch(message -> names(message, address));
             } else if (reading.sources().stream()
                     .noneMatch(source -> source.text().contains("-"))) {

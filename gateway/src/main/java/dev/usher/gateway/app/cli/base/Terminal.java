@@ -82,7 +82,8 @@ public final class Terminal {
             return readLine(ConfigReader.decode(in));
         } catch (CharacterCodingException problem) {
             throw new IOException(
-                    "standard input: not UTF-8 (expected: text in UTF-8, or in UTF-16 with a byte order mark)", problem);
+                    "standard input: not UTF-8 (expected: text in UTF-8, or in UTF-16 with a byte order mark)",
+                    problem);
         }
     }
 

@@ -53,8 +53,7 @@ public record OidcSettings(
                     .required()
                     .doc("The provider's URL, below which it serves `/.well-known/openid-configuration`."),
             nonBlank("client_id").required().doc("The name under which Usher is registered at the provider."),
-            Keys.secret("client_secret")
-                    .doc("The client's secret. A public client has none."),
+            Keys.secret("client_secret").doc("The client's secret. A public client has none."),
             Keys.value(
                             "redirect_url",
                             "the console's address with the path /login, as " + URL_EXPECTED,

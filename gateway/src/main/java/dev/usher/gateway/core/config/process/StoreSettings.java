@@ -89,8 +89,8 @@ public record StoreSettings(
             .doc("The database. Write `sqlite:path` for one gateway, or"
                     + " `postgresql://user@host:port/database` for several, as PostgreSQL's own"
                     + " clients or JDBC take it, with parameters such as `sslmode`.");
-    private static final Key<SecretText> PASSWORD = secret("password")
-            .doc("The password for PostgreSQL, unless `url` contains it.");
+    private static final Key<SecretText> PASSWORD =
+            secret("password").doc("The password for PostgreSQL, unless `url` contains it.");
 
     public static final Section<StoreSettings> KEYS = Section.of(
             StoreSettings.class,

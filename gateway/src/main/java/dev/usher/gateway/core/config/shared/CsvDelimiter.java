@@ -18,7 +18,7 @@ public enum CsvDelimiter {
 
     public static final int LINE_CHARACTERS_MAX = 16_384;
 
-    private static final Pattern BLANK_OR_COMMENT = Pattern.compile("[\\h,;|\"]*|\"?#.*|sep=.?");
+    private static final Pattern BLANK_OR_COMMENT = Pattern.compile("[\\h,;|\"]*|\"?#.*|sep=.?|```\\w*");
 
     private final String delimiter;
 
@@ -43,7 +43,8 @@ public enum CsvDelimiter {
     /// Splits a line into its cells, without their quotes and outer blanks, and without an empty last cell. Returns an
     /// empty list for an empty line, or if a quote is not closed or text follows the closing quote.
     public List<String> cells(String line) {
-        var cells = SourceRows.split(line, delimiter).stream().map(TypedText::strip).toList();
+        var cells =
+                SourceRows.split(line, delimiter).stream().map(TypedText::strip).toList();
         return cells.size() > 1 && cells.getLast().isEmpty() ? cells.subList(0, cells.size() - 1) : cells;
     }
 }

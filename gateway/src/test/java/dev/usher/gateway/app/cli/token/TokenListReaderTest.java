@@ -18,6 +18,7 @@ class TokenListReaderTest {
     @ValueSource(
             strings = {
                 "a @ tenant=red env=prod",
+                "```csv\nname,digest,tenant,env\na,@,red,prod\n```",
                 "a @ tenant=red, env=prod,",
                 "a @ tenant=red;env=prod # ours",
                 "a\u00a0@ tenant = “red” env='prod'",
