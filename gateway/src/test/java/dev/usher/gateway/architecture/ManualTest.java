@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the links of all Markdown files, and the order of the README. `GuideIT` runs the examples.
@@ -61,10 +60,9 @@ class ManualTest {
         assertThat(project.resolve("docs/" + page + ".md")).isRegularFile();
     }
 
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void theChangelogHasEachRelease(Release release) {
-        assertThat(project.resolve("CHANGELOG.md")).content().contains("Commit `" + release.commit() + "`");
+    @Test
+    void theChangelogHasTheLastRelease() {
+        assertThat(project.resolve("CHANGELOG.md")).content().contains("Commit `" + Release.LAST.commit() + "`");
     }
 
     @Test

@@ -97,21 +97,17 @@ class DrainWaitIT {
     @Test
     @Tag("soak")
     @Tag("upgrades")
-    void aReleasedGatewayIsNamedAndItsEndIsAwaitedOnceItIsReplaced() throws Exception {
+    void itWaitsForAReplacedProcessOfTheLastRelease() throws Exception {
         var store = postgresql();
         var busy = start("busy", busyPort, store);
         busy.process().close();
         var file = folder.resolve("busy/gateway.yaml").toString();
-        var released = open(Release.V0_5_0.start(folder.resolve("released.log"), List.of("-Xmx192m"), "gateway", file));
+        var released = open(Release.LAST.start(folder.resolve("released.log"), List.of("-Xmx192m"), "gateway", file));
         Eventually.holds("the release is ready", LIMIT, busy.adminApi()::ready);
         var idle = start("idle", ports.findFree(), store).awaitReady();
         var request = holdRequest();
-
-        var command = drain(idle, director(true));
-
-        assertThat(command.exitCode(90)).isZero();
-        assertThat(command.output()).contains("nothing in flight at this gateway", "no report from busy");
         awaitLog(open(busy.startSuccessor()), "took over from process " + released.pid());
+
         assertWaitsFor(request, idle);
     }
 

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// The later drain or undrain wins at both gateways and at the sidecar, which is connected to the first gateway only.
 @Tag("soak")
@@ -43,10 +41,9 @@ class DrainsAtTwoGatewaysIT {
         assertAnUndrainNeedsNoStream();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void releasedSidecarsFollowTheLaterCommand(Release release) throws SQLException {
-        start(release);
+    @Test
+    void releasedSidecarsFollowTheLaterCommand() throws SQLException {
+        start(Release.LAST);
 
         assertADrainWinsOverAnOlderUnsavedUndrain();
         assertAnUndrainNeedsNoStream();
@@ -65,13 +62,12 @@ class DrainsAtTwoGatewaysIT {
         estate.awaitEverywhere("healthy", "healthy");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void laterCommandsAtAReleasedGatewayWin(Release release) throws SQLException {
-        second.start(release);
+    @Test
+    void laterCommandsAtAReleasedGatewayWin() throws SQLException {
+        second.start(Release.LAST);
         second.awaitReady();
         first.start(null);
-        estate.startSidecars(release);
+        estate.startSidecars(Release.LAST);
         first.cutFromStore();
         first.command("undrain");
 

@@ -11,7 +11,6 @@ import dev.usher.gateway.testkit.Dnsmasq;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.TestPostgresql;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -140,24 +139,6 @@ class RolloutRunSetupsIT {
     @Test
     @Tag("soak")
     @Tag("rollouts")
-    void anIncidentAtAGatewayThatCannotReportStopsTheRun() throws IOException, SQLException {
-        try (var server = TestPostgresql.start()) {
-            var store = TestPostgresql.url(server.createDatabase());
-            // Only its file is needed.
-            gateway("busy", listener, store).close();
-            var file = folder.resolve("busy/gateway.yaml").toString();
-            try (var _ = Release.V0_5_0.start(folder.resolve("busy/log"), List.of("-Xmx256m"), "gateway", file);
-                    var idle = gateway("idle", ports.findFree(), store).awaitReady();
-                    var posts = new SteadyPosts(listener)) {
-                Eventually.holds("the released gateway serves", LIMIT, () -> posts.statuses.contains(200));
-                breakTheFirst(idle);
-            }
-        }
-    }
-
-    @Test
-    @Tag("soak")
-    @Tag("rollouts")
     void aStepDoesNotPassWhileTheStoreHidesTheOtherGatewaysAnswers() throws IOException, SQLException {
         try (var server = TestPostgresql.start()) {
             var store = TestPostgresql.url(server.createDatabase());
@@ -174,17 +155,6 @@ class RolloutRunSetupsIT {
 
                 assertThat(run.awaitExit(1)).contains("Stopped at main-2: the store is unavailable");
             }
-        }
-    }
-
-    private void breakTheFirst(GatewayProcess asked) throws IOException {
-        try (var run = new ScriptedRolloutRun(asked.commandEnvironment(), "main --soak 0s --drain-timeout 2s")) {
-            run.awaitProgram();
-            first.status = 500;
-            run.endProgram(0);
-
-            assertThat(run.awaitExit(1))
-                    .contains("Stopped at main-1: gateway busy has an incident", "main-2 not_started");
         }
     }
 
@@ -219,10 +189,11 @@ class RolloutRunSetupsIT {
     @Tag("rollouts")
     void aGatewayThatCannotReportIsWaitedForUntilTheDeadline() throws IOException, SQLException {
         try (var estate = new TwoGatewayEstate(folder)) {
-            estate.second.start(Release.V0_5_0);
+            estate.second.start(null);
             estate.second.awaitReady();
             estate.first.start(null);
             estate.first.awaitReady();
+            estate.second.cutFromStore();
             long start = Ticker.system().nanos();
 
             try (var run = new ScriptedRolloutRun(
@@ -231,9 +202,6 @@ class RolloutRunSetupsIT {
                 assertThat(Duration.ofNanos(Ticker.system().nanos() - start)).isGreaterThan(Duration.ofSeconds(8));
                 run.endProgram(0);
                 assertThat(run.awaitExit(0)).contains("no report from second", "could not report: second");
-            }
-            try (var run = new ScriptedRolloutRun(estate.second.commandEnvironment(), "local")) {
-                assertThat(run.awaitExit(1)).contains("too old");
             }
         }
     }

@@ -1,18 +1,13 @@
 package dev.usher.gateway.estate;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Release;
-import dev.usher.gateway.testkit.UdpPeer;
+import dev.usher.gateway.testkit.SteadyDevices;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,11 +16,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +31,7 @@ class TakeoverUnderLoadIT {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private final SteadyDevices devices = new SteadyDevices(() -> this.sending);
     private volatile boolean sending = true;
 
     @TempDir
@@ -54,12 +48,6 @@ class TakeoverUnderLoadIT {
         upgrade(gateway -> gateway.start(Release.LAST), 2);
     }
 
-    @Tag("soak")
-    @Test
-    void anUpgradeFromAnOlderReleaseAndTheNextOneFailNoRequest() throws Exception {
-        upgrade(gateway -> gateway.start(Release.V0_3_0), 2);
-    }
-
     private void upgrade(Function<ReplaceableGateway, JavaProcess> first, int times) throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -72,8 +60,8 @@ class TakeoverUnderLoadIT {
             try (var keptAlive = EventLoad.start(4, destination)) {
                 var connections = threads.submit(() -> repeat(() -> gateway.post(gateway.http)));
                 var probes = threads.submit(() -> repeat(() -> readiness(gateway.admin)));
-                var messages = threads.submit(() -> sendSyslog(gateway.syslog));
-                var datagrams = threads.submit(() -> sendDatagrams(gateway.syslog));
+                var messages = threads.submit(() -> devices.sendByTcp(gateway.syslog));
+                var datagrams = threads.submit(() -> devices.sendByUdp(gateway.syslog));
                 for (int i = 0; i < times; i++) {
                     var replaced = current;
                     current = gateway.takeOver();
@@ -129,40 +117,6 @@ class TakeoverUnderLoadIT {
     private static int readiness(int port) throws IOException {
         try (var client = RawClient.connect(port)) {
             return client.get("/readyz").status();
-        }
-    }
-
-    /// Like rsyslog, it connects again when it finds the connection closed before a message.
-    private List<String> sendSyslog(int port) throws Exception {
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        var sent = new ArrayList<String>();
-        while (sending) {
-            try (var connection = SocketChannel.open(address)) {
-                connection.configureBlocking(false);
-                while (sending && connection.read(ByteBuffer.allocate(1)) == 0) {
-                    sent.add("<14>message " + sent.size());
-                    var line = US_ASCII.encode(sent.getLast() + "\n");
-                    assertThat(connection.write(line)).isEqualTo(line.limit());
-                    LockSupport.parkNanos(PAUSE_NANOS);
-                }
-            }
-        }
-        return sent;
-    }
-
-    /// From several ports, so that each socket of the listener gets some.
-    private List<String> sendDatagrams(int port) throws Exception {
-        var target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        var devices = Stream.generate(UdpPeer::new).limit(16).toList();
-        var count = new AtomicInteger();
-        try {
-            return repeat(() -> {
-                var text = "datagram " + count.incrementAndGet();
-                devices.get(count.get() % devices.size()).send(target, text);
-                return text;
-            });
-        } finally {
-            devices.forEach(UdpPeer::close);
         }
     }
 }

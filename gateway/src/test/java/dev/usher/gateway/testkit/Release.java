@@ -18,9 +18,10 @@ public enum Release {
     V0_3_0("db3f3ff7"),
     V0_4_0("c8ae0664"),
     V0_5_0("f3ffc3e1"),
-    V0_6_0("06ebf357");
+    V0_6_0("06ebf357"),
+    V0_7_0("2cf1a0ed");
 
-    /// The only one whose program a test without the tag `soak` may run, as each build takes time.
+    /// The only one whose program may run beside this build. The older ones count only for what they have stored.
     public static final Release LAST = values()[values().length - 1];
 
     private static final Path RELEASES = Path.of("src", "test", "releases").toAbsolutePath();

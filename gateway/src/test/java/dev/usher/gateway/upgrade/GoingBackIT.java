@@ -17,10 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md` and
+/// Goes back from this version to the last release, by the steps of `docs/operate/upgrading.md` and
 /// `CHANGELOG.md`.
 @Tag("soak")
 @Tag("upgrades")
@@ -29,10 +27,9 @@ class GoingBackIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @ParameterizedTest
-    @EnumSource(from = "V0_2_0")
-    void aReleaseReplaysWhatThisVersionHasSpooled(Release release) throws Exception {
-        try (var spools = new RecordedSpools(release, folder);
+    @Test
+    void theLastReleaseReplaysWhatThisVersionHasSpooled() throws Exception {
+        try (var spools = new RecordedSpools(Release.LAST, folder);
                 var udpDevice = new UdpPeer()) {
             var today = spools.start(null);
             try (var tcpDevice = new Socket(InetAddress.getLoopbackAddress(), spools.syslogPort)) {
@@ -41,7 +38,7 @@ class GoingBackIT {
             udpDevice.send(new InetSocketAddress(InetAddress.getLoopbackAddress(), spools.syslogPort), "<13>later");
             spools.awaitSpooled(RecordedSpools.MESSAGES + 2);
 
-            spools.start(release, "--takeover");
+            spools.start(Release.LAST, "--takeover");
             assertThat(today.exitCode(90)).as(today::output).isZero();
             spools.startDirector();
 
@@ -49,11 +46,10 @@ class GoingBackIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "V0_2_0")
-    void aReleaseServesThePoolsAndHeadersThatThisVersionHasStored(Release release) throws Exception {
+    @Test
+    void theLastReleaseServesThePoolsAndHeadersThatThisVersionHasStored() throws Exception {
         try (var director = StubDirector.answering("stub");
-                var installation = new RecordedInstallation(release, SQLITE, folder)) {
+                var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
             var today = installation.start();
             installation.leadPoolTo(director);
             var token = installation.api.post(
@@ -67,11 +63,7 @@ class GoingBackIT {
                                            "compression": "gzip"}}}""".formatted(director.port()));
             assertThat(newer.status()).as(newer.body()).isEqualTo(200);
 
-            var removed = installation.changeCluster("""
-                    {"balancing": {"hash_on": null, "drain_linger": null}, "access": {"tokens": {"issuers": null}},
-                     "services": {"http": {"path_prefix": null, "host": null, "traces": null, "compression": null}}}""");
-            assertThat(removed.status()).as(removed.body()).isEqualTo(200);
-            var released = goBack(installation, today, release);
+            var released = goBack(installation, today);
 
             installation.assertPoolSetsHeaders(director, token.json().getString("value"));
             var changed = installation.changeCluster("{\"retry\": {\"budget_percent\": 11}}");
@@ -80,10 +72,9 @@ class GoingBackIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "V0_4_0")
-    void aReleaseListsTheIncidentsThatThisVersionHasWritten(Release release) throws Exception {
-        try (var installation = new RecordedInstallation(release, RecordedInstallation.INCIDENTS, folder)) {
+    @Test
+    void theLastReleaseListsTheIncidentsThatThisVersionHasWritten() throws Exception {
+        try (var installation = new RecordedInstallation(Release.LAST, RecordedInstallation.INCIDENTS, folder)) {
             var incidents = new RecordedIncidents(folder);
             var today = installation.start();
             incidents.assertListedBy(installation.api);
@@ -91,7 +82,7 @@ class GoingBackIT {
                     .map(each -> each.getString("id"))
                     .toList();
 
-            var released = goBack(installation, today, release);
+            var released = goBack(installation, today);
 
             Eventually.holds(
                     "the release lists them",
@@ -105,41 +96,8 @@ class GoingBackIT {
         }
     }
 
-    @Test
-    void theSecondReleaseServesOncePoolsAndNewerSettingsAreRemoved() throws Exception {
-        try (var director = StubDirector.answering("stub");
-                var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
-            try (var database = installation.connectToSqlite()) {
-                RecordedInstallation.leadTo(director, database);
-            }
-            var today = installation.start();
-            var newer = installation.changeCluster("""
-                    {"balancing": {"panic_threshold": 40, "rebalance": {"close_tcp": true}},
-                     "health": {"silence_timeout": "20s"}, "services": {"http": {"headers": {"set": {"X-A": "b"}}}}}""");
-            assertThat(newer.status()).as(newer.body()).isEqualTo(200);
-
-            var removed = installation.changeCluster("""
-                    {"balancing": {"panic_threshold": null, "rebalance": {"close_tcp": null}},
-                     "health": {"silence_timeout": null}, "services": {"http": {"headers": null}}}""");
-            assertThat(removed.status()).as(removed.body()).isEqualTo(200);
-            for (var pool : List.of("pool", "discovered", "samplers")) {
-                var deleted = installation.api.delete("/api/v1/clusters/" + pool, "*");
-                assertThat(deleted.status()).as(deleted.body()).isBetween(200, 204);
-            }
-            var released = goBack(installation, today, Release.C3BDC7BB);
-
-            installation.awaitVerdict("127.0.0.1", installation.credential("valid"), "200");
-            assertThat(installation.verdict(installation.credential("revoked"))).startsWith("token_");
-            assertThat(installation
-                            .changeCluster("{\"retry\": {\"budget_percent\": 11}}")
-                            .status())
-                    .isEqualTo(200);
-            assertThat(released.output()).doesNotContain("ERROR", "SEVERE", "cannot be read");
-        }
-    }
-
-    private static JavaProcess goBack(RecordedInstallation installation, JavaProcess today, Release release) {
-        var released = installation.start(release, "--takeover");
+    private static JavaProcess goBack(RecordedInstallation installation, JavaProcess today) {
+        var released = installation.start(Release.LAST, "--takeover");
         assertThat(today.exitCode(90)).as(released::output).isZero();
         return released;
     }

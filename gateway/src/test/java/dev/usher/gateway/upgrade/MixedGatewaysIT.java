@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Runs released gateways, built from their commits, beside today's on one PostgreSQL that the release has filled.
+/// Runs a gateway of the last release, built from its commit, beside today's on one PostgreSQL that the release has
+/// filled.
 @Tag("soak")
 @Isolated("asserts how soon changes are in force")
 @Tag("control")
@@ -66,34 +67,10 @@ class MixedGatewaysIT {
 
     @Test
     void theLastReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        serveBesideAndTakeOver(Release.LAST);
-    }
-
-    @Test
-    void theReleaseBeforePreviewsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        serveBesideAndTakeOver(Release.V0_5_0);
-    }
-
-    @Test
-    void theReleaseBeforeSoakReportsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        serveBesideAndTakeOver(Release.V0_4_0);
-    }
-
-    @Test
-    void theReleaseBeforeIncidentsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        serveBesideAndTakeOver(Release.V0_3_0);
-    }
-
-    @Test
-    void theSecondReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        serveBesideAndTakeOver(Release.C3BDC7BB);
-    }
-
-    private void serveBesideAndTakeOver(Release release) throws Exception {
-        var old = install(release, "old");
+        var old = install("old");
         var database = restore(old);
-        var released = old.start(release);
-        var today = install(release, "today");
+        var released = old.start(Release.LAST);
+        var today = install("today");
         today.use(database);
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -113,10 +90,7 @@ class MixedGatewaysIT {
                 var preview = today.api
                         .post("/api/v1/clusters/managed/disable?dry_run=true", "{}")
                         .body();
-                assertThat(preview).contains("This would refuse");
-                assertThat(preview.contains("Gateway old did not answer"))
-                        .as(preview)
-                        .isEqualTo(release.compareTo(Release.V0_6_0) < 0);
+                assertThat(preview).contains("This would refuse").doesNotContain("did not answer");
                 cutConnections(database);
                 restrictThrough(today, LIMIT);
 
@@ -133,85 +107,37 @@ class MixedGatewaysIT {
     }
 
     @Test
-    void aSettingThatARunningGatewayCannotReadIsRefusedUntilItIsUpgraded() throws Exception {
-        var old = install(Release.D903F89, "old");
-        var database = restore(old);
-        var released = old.start(Release.D903F89);
-        awaitServing(old);
-        var today = install(Release.D903F89, "today");
-        today.use(database);
-        today.start();
-        awaitServing(today);
-
-        var refused = today.changeCluster(WEIGHTED);
-        var schedule = today.changeCluster("""
-                {"update": {"mode": "auto", "method": "schedule", "version": "1.0.0", "cron": "0 2 * * 0"}}""");
-
-        assertThat(refused.status()).as(refused.body()).isEqualTo(409);
-        assertThat(refused.json().getString("code")).isEqualTo("older_gateway");
-        assertThat(refused.body()).contains("gateway old", "balancing.policy", "balancing.slow_start");
-        assertThat(schedule.status()).as(schedule.body()).isEqualTo(200);
-        cutConnections(database);
-        restrictThrough(today, LIMIT);
-        restrictThrough(today, IN_FORCE_WITHIN);
-
-        released.terminate();
-        released.exitCode(90);
-        old.start();
-        Eventually.holds(
-                "the setting is accepted",
-                LIMIT,
-                () -> today.changeCluster(WEIGHTED).status() == 200);
-        try (var connection = server.connect(database)) {
-            RecordedInstallation.execute(connection, "update gateway set seen = seen - 7200000 where name = 'old'");
-            cutConnections(database);
-            try (var last = connection.prepareStatement(
-                            "select version from schema_history order by installed_rank desc");
-                    var rows = last.executeQuery()) {
-                rows.next();
-                assertThat(rows.getString(1))
-                        .as("for a gateway that was cut off for two hours")
-                        .isEqualTo("5");
-            }
-            RecordedInstallation.execute(connection, "delete from gateway where name = 'old'");
-        }
-        cutConnections(database);
-        var late = install(Release.D903F89, "late");
-        late.use(database);
-        assertThat(late.start(Release.D903F89).output()).contains("version 13 (expected: at most 5");
-    }
-
-    @Test
-    void theReleaseBeforeRevertsListsALongEntryAndFollowsItsRevertButItsOwnEntriesStay() throws Exception {
-        var old = install(Release.V0_5_0, "old");
-        var today = install(Release.V0_5_0, "today");
+    void eachVersionRevertsWhatTheOtherHasChanged() throws Exception {
+        var old = install("old");
+        var today = install("today");
         today.use(restore(old));
-        old.start(Release.V0_5_0);
+        old.start(Release.LAST);
         awaitServing(old);
         today.start();
         awaitServing(today);
-        allow(old, "\"127.0.0.1\", \"127.0.0.9\"");
-        Eventually.holds(
-                "the other gateway shows the new revision",
-                LIMIT,
-                () -> today.api.get("/api/v1/clusters").body().contains("\"127.0.0.9\""));
-        assertThat(revert(today, newestUpdate(today)).body()).contains("not_revertible", "an earlier release");
-        var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
-        allow(today, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
-        old.awaitVerdict("127.0.0.2", old.credential("valid"), "200");
-        var entry = newestUpdate(old);
-        assertThat(entry.getString("description"))
-                .startsWith("access.restriction.sources: +0.0.0.0/0")
-                .hasSize(4000);
-        assertThat(newestUpdate(today).getString("description")).endsWith("+10.1.249.0/24");
 
-        assertThat(revert(today, entry).status()).isEqualTo(200);
-
-        old.awaitVerdict("127.0.0.2", old.credential("valid"), "acl_denied");
+        assertReverts(old, today);
+        assertReverts(today, old);
     }
 
-    private RecordedInstallation install(Release release, String name) throws IOException {
-        var installation = new RecordedInstallation(release, POSTGRESQL, folder.resolve(name));
+    /// The change has so many sources that its activity entry is stored in two tables.
+    private static void assertReverts(RecordedInstallation editor, RecordedInstallation reverter) {
+        var valid = editor.credential("valid");
+        var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
+        allow(editor, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
+        reverter.awaitVerdict("127.0.0.2", valid, "200");
+        editor.awaitVerdict("127.0.0.2", valid, "200");
+        var entry = newestUpdate(reverter);
+        assertThat(entry.getString("description")).endsWith("+10.1.249.0/24");
+
+        assertThat(revert(reverter, entry).status()).isEqualTo(200);
+
+        editor.awaitVerdict("127.0.0.2", valid, "acl_denied");
+        reverter.awaitVerdict("127.0.0.2", valid, "acl_denied");
+    }
+
+    private RecordedInstallation install(String name) throws IOException {
+        var installation = new RecordedInstallation(Release.LAST, POSTGRESQL, folder.resolve(name));
         installation.edit("gateway.yaml", text -> text.replace("{name: edge,", "{name: " + name + ","));
         gateways.add(installation);
         return installation;

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.Release;
-import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
+import dev.usher.gateway.testkit.TestPostgresql;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -24,11 +25,12 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A gateway and a cluster of three Directors. The gateway and each sidecar are processes of a release, or of
-/// the code under test, and keep their files when they are replaced. *Confined to the test's thread, except
-/// for [#hasQuorum].*
+/// One or two gateways and a cluster of three Directors. Each gateway and sidecar is a process of a release or of the
+/// code under test, and keeps its files when it is replaced. Commands go to the first gateway. *Confined to the test's
+/// thread.*
 final class MixedSidecarEstate implements AutoCloseable {
 
     /// In place of a release: the code under test.
@@ -38,11 +40,9 @@ final class MixedSidecarEstate implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String CLUSTER = "/api/v1/clusters/eu-west";
-    private static final String GATEWAY = "gateway";
 
     enum ClusterKind {
         MANAGED_TLS(true, true),
-        MANAGED_PLAINTEXT(true, false),
         SELF_MANAGED_TLS(false, true),
         SELF_MANAGED_PLAINTEXT(false, false);
 
@@ -58,46 +58,75 @@ final class MixedSidecarEstate implements AutoCloseable {
     private final Path folder;
     private final ClusterKind kind;
     private final LocalPorts ports = new LocalPorts();
-    private final int adminPort = ports.findFree();
-    private final int controlPort = ports.findFree();
-    private final int listenerPort = ports.findFree();
     private final TokenValue token = TokenValue.generate(new SecureRandom());
-    private final AdminApi api = new AdminApi(adminPort, token.reveal());
-    private final List<StubDirector> directors =
-            DIRECTORS.stream().map(StubDirector::answering).toList();
+    private final List<ReplacedGateway> gateways;
+    private final AdminApi api;
+    private final List<RecordingDirector> directors =
+            DIRECTORS.stream().map(RecordingDirector::new).toList();
     private final String directorsYaml;
+    private final String storeYaml;
     private final Map<String, JavaProcess> processes = new HashMap<>();
-    private final List<JavaProcess> currentProcesses = new ArrayList<>();
-    private int started;
-    private String clusterName = "eu-west";
+    private final List<JavaProcess> allProcesses = new ArrayList<>();
     private String clusterSettings = "health: {check: http, service: http, timeout: 5s}";
 
+    /// Has one gateway on SQLite.
     MixedSidecarEstate(Path folder, ClusterKind kind) {
+        this(folder, kind, "{}", List.of("gateway"));
+    }
+
+    /// Has two gateways on that database.
+    MixedSidecarEstate(Path folder, ClusterKind kind, DatabaseLocation.Postgresql database) {
+        this(
+                folder,
+                kind,
+                "{url: \"%s\", secret_key: \"%s\"}".formatted(TestPostgresql.url(database), "5a".repeat(32)),
+                List.of("gateway-1", "gateway-2"));
+    }
+
+    private MixedSidecarEstate(Path folder, ClusterKind kind, String storeYaml, List<String> gatewayNames) {
         this.folder = folder;
         this.kind = kind;
+        this.storeYaml = storeYaml;
+        this.gateways = gatewayNames.stream()
+                .map(name -> ReplacedGateway.named(name, ports, token))
+                .toList();
+        this.api = gateways.getFirst().api();
         this.directorsYaml = directors.stream()
-                .map(director -> "{name: %s, address: 127.0.0.1, port: %d, services: {http: %d}}"
-                        .formatted(director.name(), ports.findConsecutive(2), director.port()))
+                .map(director -> director.yaml(ports.findConsecutive(2)))
                 .collect(Collectors.joining(", ", "[", "]"));
         new TestCertificates().issue(folder, "control", "127.0.0.1");
         var shared = TestMeshAuthority.selfSigned("CN=eu-west", "EC");
         TestCertificates.write(
                 folder.resolve("mesh.crt"), TestMeshAuthority.pem(shared.chain().getFirst()));
         TestCertificates.write(folder.resolve("mesh.key"), TestMeshAuthority.pem(shared.key()));
-        writeGatewayFile();
+        gateways.forEach(this::writeGatewayFile);
     }
 
-    /// Starts the gateway, in place of the running one, and waits until it is ready.
-    void startGateway(@Nullable Release release) {
-        stop(GATEWAY);
-        start(GATEWAY, release, List.of("-Xmx192m"), GATEWAY);
-        await("the gateway is ready", api::ready);
+    /// Starts the gateways and then the sidecars, and waits until the cluster is complete.
+    void start(@Nullable Release gatewayRelease, @Nullable Release sidecarRelease) {
+        gateways.forEach(gateway -> startGateway(gateway, gatewayRelease));
+        DIRECTORS.forEach(director -> enrol(director, sidecarRelease));
+        awaitComplete();
+    }
+
+    /// Starts a process that takes over from the running one, if there is one, and waits until it serves alone.
+    void startGateway(ReplacedGateway gateway, @Nullable Release release) {
+        var replaced = processes.get(gateway.name());
+        start(gateway.name(), release, List.of("-Xmx192m"), "gateway", "--takeover");
+        if (replaced != null) {
+            assertThat(replaced.exitCode(120)).as(this::logs).isZero();
+            assertThat(replaced.output()).contains("0 requests cut");
+        }
+        await(gateway.name() + " is ready", gateway.api()::ready);
     }
 
     /// Writes the sidecar's file with a new enrolment key, and starts the sidecar.
-    void enrol(String director, @Nullable Release release) {
+    private void enrol(String director, @Nullable Release release) {
         var created = api.post("/api/v1/directors/" + director + "/enrolment-key", "");
         assertThat(created.status()).as(created.body()).isEqualTo(201);
+        var controlAddresses = gateways.stream()
+                .map(gateway -> "{address: \"127.0.0.1:%d\", ca_file: control.crt}".formatted(gateway.controlPort()))
+                .collect(Collectors.joining(", "));
         var cluster = kind.managed ? "" : """
                 cluster: {name: eu-west, tls: %s, directors: %s}
                 probe: {service: http, timeout: 5s}
@@ -106,38 +135,39 @@ final class MixedSidecarEstate implements AutoCloseable {
                 version: 1
                 director: %s
                 data_dir: data
-                gateways: [{address: "127.0.0.1:%d", ca_file: control.crt}]
+                gateways: [%s]
                 enrolment_key: %s
                 version_of_director: {version: "1.0.0"}
                 %s""".formatted(
-                        director, controlPort, created.json().getString("enrolment_key"), cluster));
+                        director, controlAddresses, created.json().getString("enrolment_key"), cluster));
         startSidecar(director, release);
     }
 
     /// Stops a sidecar, waits until the gateway misses it, and starts another with the same file and folder.
     void replaceSidecar(String director, @Nullable Release release) {
         stop(director);
-        await(director + " has left", () -> presentCount() < DIRECTORS.size());
+        await(director + " has left", () -> presentCount(api) < DIRECTORS.size());
         startSidecar(director, release);
     }
 
-    void startSidecar(String director, @Nullable Release release) {
+    private void startSidecar(String director, @Nullable Release release) {
         start(director, release, JavaProcess.SMALL_JVM_FLAGS, "sidecar");
     }
 
-    private void start(String name, @Nullable Release release, List<String> flags, String command) {
-        var log = folder.resolve(name + "." + ++started + ".log");
-        var file = folder.resolve(name + ".yaml").toString();
+    private void start(String name, @Nullable Release release, List<String> flags, String... command) {
+        var log = folder.resolve(name + "." + allProcesses.size() + ".log");
+        var arguments = Stream.concat(
+                        Stream.of(command),
+                        Stream.of(folder.resolve(name + ".yaml").toString()))
+                .toArray(String[]::new);
         var process = release == null
-                ? JavaProcess.start(log, flags, Usher.class, command, file)
-                : release.start(log, flags, command, file);
+                ? JavaProcess.start(log, flags, Usher.class, arguments)
+                : release.start(log, flags, arguments);
         processes.put(name, process);
-        if (release == null) {
-            currentProcesses.add(process);
-        }
+        allProcesses.add(process);
     }
 
-    void stop(String name) {
+    private void stop(String name) {
         var process = processes.remove(name);
         if (process != null) {
             try (process) {
@@ -147,20 +177,21 @@ final class MixedSidecarEstate implements AutoCloseable {
         }
     }
 
-    /// Changes the managed cluster in the gateway's file, and waits until all sidecars run the new revision.
+    /// Changes the managed cluster in the gateways' files, and waits until all sidecars run the new revision.
     ///
     /// @param settings entries of a YAML flow mapping
-    void reconfigure(String name, String settings) {
+    void reconfigure(String settings) {
         long before = api.director(DIRECTORS.getFirst()).getLong("config_revision");
-        clusterName = name;
         clusterSettings = settings;
-        writeGatewayFile();
+        gateways.forEach(this::writeGatewayFile);
         awaitAll("a revision above " + before, director -> director.getLong("config_revision", 0L) > before);
     }
 
     /// Waits until all sidecars are connected, and are in the roster with a recent entry that says `healthy`.
     void awaitComplete() {
-        await("all are present", () -> presentCount() == DIRECTORS.size());
+        await(
+                "all are present",
+                () -> gateways.stream().allMatch(gateway -> presentCount(gateway.api()) == DIRECTORS.size()));
         awaitAll(
                 "a stream and a healthy entry",
                 director -> "connected".equals(director.getString("connection"))
@@ -204,15 +235,12 @@ final class MixedSidecarEstate implements AutoCloseable {
         return sidecar == null || !sidecar.getBoolean("fresh") ? "" : sidecar.getString("state");
     }
 
-    private int presentCount() {
-        return api.get("/api/v1/clusters/" + clusterName)
-                .json()
-                .getJsonObject("quorum", new JsonObject())
-                .getInteger("have", 0);
+    private static int presentCount(AdminApi api) {
+        return api.get(CLUSTER).json().getJsonObject("quorum", new JsonObject()).getInteger("have", 0);
     }
 
-    boolean hasQuorum() {
-        return api.get(CLUSTER).json().getJsonObject("quorum").getBoolean("ok");
+    static boolean hasQuorum(ReplacedGateway gateway) {
+        return gateway.api().get(CLUSTER).json().getJsonObject("quorum").getBoolean("ok");
     }
 
     AdminApi.Response startRollout(String version) {
@@ -223,30 +251,32 @@ final class MixedSidecarEstate implements AutoCloseable {
         return api;
     }
 
-    int listenerPort() {
-        return listenerPort;
+    List<ReplacedGateway> gateways() {
+        return gateways;
     }
 
-    List<StubDirector> directors() {
+    List<RecordingDirector> directors() {
         return directors;
     }
 
-    /// The log of the running sidecar of a Director, or with `gateway` that of the gateway.
-    String log(String name) {
+    /// The log of the running sidecar of a Director.
+    private String log(String name) {
         return Objects.requireNonNull(processes.get(name)).output();
     }
 
-    /// The lines that processes of the code under test have logged.
-    List<String> currentLogLines() {
-        return currentProcesses.stream()
+    /// The lines that all processes have logged, also the replaced ones.
+    List<String> logLines() {
+        return allProcesses.stream()
                 .flatMap(process -> process.output().lines())
                 .toList();
     }
 
-    void awaitAll(String description, Predicate<JsonObject> condition) {
+    private void awaitAll(String description, Predicate<JsonObject> condition) {
         await(
                 "all have " + description,
-                () -> DIRECTORS.stream().map(api::director).allMatch(condition));
+                () -> gateways.stream()
+                        .flatMap(gateway -> DIRECTORS.stream().map(gateway.api()::director))
+                        .allMatch(condition));
     }
 
     void await(String description, BooleanSupplier condition) {
@@ -270,10 +300,11 @@ final class MixedSidecarEstate implements AutoCloseable {
                 : "{enabled: " + kind.tls + "}";
     }
 
-    private void writeGatewayFile() {
-        TestCertificates.write(folder.resolve("gateway.yaml"), """
+    /// The `ready_delay` is for a busy machine, on which a sender can need seconds between connecting and sending.
+    private void writeGatewayFile(ReplacedGateway gateway) {
+        TestCertificates.write(folder.resolve(gateway.name() + ".yaml"), """
                 version: 1
-                gateway: {name: it, shutdown: {ready_delay: 0s}}
+                gateway: {name: %s, data_dir: %1$s, shutdown: {ready_delay: 5s}}
                 admin:
                   address: 127.0.0.1:%d
                   api_tokens:
@@ -281,22 +312,25 @@ final class MixedSidecarEstate implements AutoCloseable {
                       email: it@example.com
                       digest: "%s"
                       permissions: [CLUSTER_READ, CLUSTER_UPDATE, DIRECTOR_READ, DIRECTOR_UPDATE]
-                log: {access: {format: json, file: access.json}}
+                log: {access: {format: json, file: %1$s.json}}
                 control:
                   address: 127.0.0.1:%d
                   tls: {cert_file: control.crt, key_file: control.key}
-                store: {}
+                store: %s
                 listeners:
-                  - {name: in, address: "127.0.0.1:%d", target: {cluster: %s, service: http}}
+                  - {name: in, address: "127.0.0.1:%d", target: {cluster: eu-west, service: http}}
+                  - {name: tcp, protocol: tcp, address: "127.0.0.1:%d", framing: lf, target: {cluster: eu-west, service: syslog}}
+                  - {name: udp, protocol: udp, address: "127.0.0.1:%7$d", target: {cluster: eu-west, service: udp}}
                 clusters:
-                  - {name: %s, %stls: %s, directors: %s, %s}
+                  - {name: eu-west, %stls: %s, directors: %s, %s}
                 """.formatted(
-                        adminPort,
+                        gateway.name(),
+                        gateway.adminPort(),
                         token.digest(),
-                        controlPort,
-                        listenerPort,
-                        clusterName,
-                        clusterName,
+                        gateway.controlPort(),
+                        storeYaml,
+                        gateway.httpPort(),
+                        gateway.syslogPort(),
                         kind.managed ? "type: managed, " : "",
                         tlsYaml(),
                         directorsYaml,
@@ -306,7 +340,7 @@ final class MixedSidecarEstate implements AutoCloseable {
     @Override
     public void close() {
         processes.values().forEach(JavaProcess::close);
-        directors.forEach(StubDirector::close);
-        api.close();
+        directors.forEach(RecordingDirector::close);
+        gateways.forEach(gateway -> gateway.api().close());
     }
 }

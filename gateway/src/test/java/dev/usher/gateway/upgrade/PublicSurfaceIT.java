@@ -2,6 +2,9 @@ package dev.usher.gateway.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.testkit.Release;
+import dev.usher.gateway.upgrade.surface.AnnouncedBreaks;
+import dev.usher.gateway.upgrade.surface.BreakingChange;
 import dev.usher.gateway.upgrade.surface.CurrentSurface;
 import dev.usher.gateway.upgrade.surface.ProjectFiles;
 import dev.usher.gateway.upgrade.surface.SurfaceComparison;
@@ -9,17 +12,14 @@ import dev.usher.gateway.upgrade.surface.SurfaceList;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compares the public surface of this build with the lists in `src/test/releases/COMMIT/surface`, which
-/// `src/test/releases/write-surface` writes for a release.
-///
-/// A default that was changed on purpose is announced in the upgrade steps and in `surface/announced/`, in a file named
-/// like its list, by a line with the subject, a tab and `default=` with the new value. So is, with `type=`, a
-/// list that is now split at commas, if none of its values could contain one.
+/// Compares the public surface of this build with that of the last release, which `src/test/releases/write-surface` has
+/// written to `src/test/releases/COMMIT/surface`. A deliberate break passes if the changelog's table of breaking
+/// changes
+/// has its name and its upgrade step.
 class PublicSurfaceIT {
     private static final Path RELEASES = Path.of("src/test/releases");
 
@@ -41,38 +41,29 @@ class PublicSurfaceIT {
     }
 
     @Test
-    void allThatAReleaseOfferedIsStillThere() throws Exception {
-        var current = CurrentSurface.get(folder);
-        var changes = new ArrayList<String>();
-
-        for (var file : releasedLists()) {
-            var announced = file.resolveSibling("announced").resolve(file.getFileName());
-            var comparison = new SurfaceComparison(
-                    SurfaceList.parse(ProjectFiles.read(file)),
-                    current.list(listName(file)),
-                    SurfaceList.parse(Files.exists(announced) ? ProjectFiles.read(announced) : ""));
-            comparison.breakingChanges().forEach(change -> changes.add(RELEASES.relativize(file) + ": " + change));
+    void allThatTheLastReleaseOfferedIsThereOrHasAnUpgradeStep() throws Exception {
+        var changes = new ArrayList<BreakingChange>();
+        var subjects = new ArrayList<String>();
+        for (var list : CurrentSurface.get(folder).lists().entrySet()) {
+            var file = Release.LAST.fixtures().resolve("surface/" + list.getKey() + ".txt");
+            var released = SurfaceList.parse(ProjectFiles.read(file));
+            assertThat(released.subjects()).as(file.toString()).isNotEmpty();
+            changes.addAll(new SurfaceComparison(released, list.getValue()).breakingChanges());
+            subjects.addAll(list.getValue().subjects());
         }
+        var changelog = ProjectFiles.read(ProjectFiles.ROOT.resolve("CHANGELOG.md"));
 
-        assertThat(String.join("\n", changes)).isEmpty();
+        var mismatches = AnnouncedBreaks.since(Release.LAST.commit(), changelog).mismatches(changes, subjects);
+
+        assertThat(String.join("\n", mismatches)).isEmpty();
     }
 
     @Test
-    void eachPartOfTheSurfaceHasAReleasedList() throws Exception {
-        assertThat(releasedLists())
-                .filteredOn(file ->
-                        !SurfaceList.parse(ProjectFiles.read(file)).subjects().isEmpty())
-                .map(PublicSurfaceIT::listName)
-                .containsAll(CurrentSurface.get(folder).lists().keySet());
-    }
-
-    private static List<Path> releasedLists() {
-        return ProjectFiles.find(RELEASES, ".txt").stream()
-                .filter(file -> file.resolveSibling("").endsWith("surface"))
-                .toList();
-    }
-
-    private static String listName(Path file) {
-        return file.getFileName().toString().replace(".txt", "");
+    void onlyTheListsOfTheLastReleaseAreKeptAndAllAreCompared() throws Exception {
+        assertThat(ProjectFiles.find(RELEASES, ".txt"))
+                .filteredOn(file -> file.resolveSibling("").endsWith("surface"))
+                .containsExactlyInAnyOrderElementsOf(CurrentSurface.get(folder).lists().keySet().stream()
+                        .map(name -> RELEASES.resolve(Release.LAST.commit(), "surface", name + ".txt"))
+                        .toList());
     }
 }

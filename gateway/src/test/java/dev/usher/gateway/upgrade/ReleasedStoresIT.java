@@ -253,25 +253,27 @@ class ReleasedStoresIT {
             }
         }
         if (release.compareTo(Release.V0_6_0) >= 0) {
-            assertRecordedChangesRevert(installation);
+            assertRecordedChangesRevert(installation, release.compareTo(Release.V0_7_0) >= 0 ? 6 : 4);
         }
         assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
     }
 
     /// Takes back the changes that the release has recorded with their old values, and finds those values in force.
-    private static void assertRecordedChangesRevert(RecordedInstallation installation) throws Exception {
+    private static void assertRecordedChangesRevert(RecordedInstallation installation, int count) throws Exception {
         var entries = answers(installation).getJsonObject("activity").getJsonArray("items").stream()
                 .map(JsonObject.class::cast)
                 .filter(entry -> entry.getBoolean("revertible", false))
                 .toList();
-        assertThat(entries).hasSize(4);
+        assertThat(entries).hasSize(count);
 
         for (var entry : entries) {
             var reverted = installation.api.post("/api/v1/activity/" + entry.getLong("id") + "/revert", "{}");
             assertThat(reverted.status()).as(reverted.body()).isEqualTo(200);
         }
 
-        assertThat(installation.api.get("/api/v1/clusters/pool").body()).doesNotContain("127.0.0.3");
+        assertThat(installation.api.get("/api/v1/clusters/pool").body())
+                .doesNotContain("127.0.0.3", "\"fair_share\":true");
+        assertThat(installation.api.get("/api/v1/clusters/discovered").body()).doesNotContain("service.name");
         assertThat(installation.api.get("/api/v1/clusters/samplers").body()).doesNotContain("10.1.249.0/24");
         assertThat(installation.api.get("/api/v1/clusters/managed/tokens").body())
                 .doesNotContain("Hall 9");
@@ -323,6 +325,11 @@ class ReleasedStoresIT {
         if (release.compareTo(Release.V0_6_0) >= 0) {
             assertThat(installation.verdict("127.0.0.3", "/pool", installation.credential("tenant")))
                     .isEqualTo("acl_denied");
+        }
+        if (release.compareTo(Release.V0_7_0) >= 0) {
+            assertThat(installation.api.get("/api/v1/clusters/pool").body()).contains("\"fair_share\":true");
+            assertThat(installation.api.get("/api/v1/clusters/discovered").body())
+                    .contains("resource:service.name");
         }
     }
 

@@ -148,7 +148,6 @@ public final class LastRelease {
                     "FieldRunIT",
                     "-Dfield.seed=" + scenario,
                     "-Dfield.usher=" + checkout.resolve("gateway/bin/usher"),
-                    "-Dfield.baseline=" + release.resolve("gateway/bin/usher"),
                     "-Dfield.figures=" + figures));
             command.addAll(fieldOptions);
         }

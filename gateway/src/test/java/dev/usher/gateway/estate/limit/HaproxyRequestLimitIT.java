@@ -59,7 +59,7 @@ class HaproxyRequestLimitIT {
         for (boolean spools : List.of(true, false)) {
             var home = Files.createDirectory(folder.resolve(Integer.toString(gateways.size())));
             var store = LimitedStore.behindHaproxy(home, requests, seconds, refusal, success);
-            gateways.add(new WatchedGateway(home, null, spools, store));
+            gateways.add(new WatchedGateway(home, spools, store));
         }
         gateways.forEach(WatchedGateway::awaitReady);
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,8 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Each Device sends a message a second, and nginx allows far fewer requests than there are Devices. Release 0.4.0,
-/// which never separates Devices, gets the same messages for comparison.
+/// Each Device sends a message a second, and nginx allows far fewer requests than there are Devices.
 @Isolated("asserts times")
 @Tag("soak")
 @Tag("devices")
@@ -61,22 +58,21 @@ class NginxRequestLimitIT {
     }
 
     private void assertAllArrive(Conditions conditions) throws Exception {
-        start(Release.V0_4_0, false, conditions);
-        start(Release.V0_4_0, true, conditions);
-        var current = List.of(start(null, false, conditions), start(null, true, conditions));
+        start(false, conditions);
+        start(true, conditions);
         gateways.forEach(WatchedGateway::awaitReady);
         // The first calls of the API are slow, and would compete with the first messages.
-        current.forEach(WatchedGateway::noteStatus);
+        gateways.forEach(WatchedGateway::noteStatus);
 
         try (var executor = Executors.newSingleThreadExecutor()) {
             var sending = executor.submit(() -> send(conditions.devices));
             while (!sending.isDone()) {
                 gateways.forEach(gateway -> gateway.noteBacklog(sent));
-                watchForASecond(current);
+                watchForASecond();
             }
             int all = sending.get();
             for (int i = 0; i < DRAIN_SECONDS && gateways.stream().anyMatch(each -> each.missing(all) > 0); i++) {
-                watchForASecond(current);
+                watchForASecond();
             }
         }
 
@@ -85,14 +81,13 @@ class NginxRequestLimitIT {
             System.out.println("  " + gateway.describe(sent));
         }
         int backlogMax = BACKLOG_SECONDS_MAX * conditions.devices;
-        assertSoftly(softly -> current.forEach(gateway -> gateway.assertKeptUp(softly, sent, backlogMax)));
+        assertSoftly(softly -> gateways.forEach(gateway -> gateway.assertKeptUp(softly, sent, backlogMax)));
     }
 
-    private WatchedGateway start(@Nullable Release release, boolean spools, Conditions conditions) throws IOException {
+    private void start(boolean spools, Conditions conditions) throws IOException {
         var home = Files.createDirectory(folder.resolve(Integer.toString(gateways.size())));
         var store = LimitedStore.behindNginx(home, conditions.requestRate, conditions.refusal, conditions.success);
-        gateways.add(new WatchedGateway(home, release, spools, store));
-        return gateways.getLast();
+        gateways.add(new WatchedGateway(home, spools, store));
     }
 
     /// Returns how many messages each gateway was sent.
@@ -110,9 +105,9 @@ class NginxRequestLimitIT {
         return sent;
     }
 
-    private static void watchForASecond(List<WatchedGateway> watched) {
+    private void watchForASecond() {
         long end = Ticker.system().nanos() + TimeUnit.SECONDS.toNanos(1);
-        watched.forEach(WatchedGateway::noteStatus);
+        gateways.forEach(WatchedGateway::noteStatus);
         awaitTime(end);
     }
 

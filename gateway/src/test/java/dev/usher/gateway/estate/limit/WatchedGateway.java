@@ -9,7 +9,6 @@ import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.gateway.testkit.Release;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.assertj.core.api.SoftAssertions;
-import org.jspecify.annotations.Nullable;
 
 /// A gateway that sends UDP syslog to a [LimitedStore], and what was seen of it. *Confined to one thread.*
 final class WatchedGateway implements AutoCloseable {
@@ -41,10 +39,9 @@ final class WatchedGateway implements AutoCloseable {
     private final Set<String> causesWithDevice = new TreeSet<>();
     private long asideMax;
 
-    /// @param release null for this build
     /// @param store is closed with the gateway
-    WatchedGateway(Path folder, @Nullable Release release, boolean spools, LimitedStore store) throws IOException {
-        this.name = (release == null ? "this build" : release.name()) + (spools ? " with" : " without") + " a spool";
+    WatchedGateway(Path folder, boolean spools, LimitedStore store) throws IOException {
+        this.name = "the gateway " + (spools ? "with" : "without") + " a spool";
         this.store = store;
         var token = TokenValue.generate(new SecureRandom());
         int adminPort = new LocalPorts().findFree();
@@ -73,9 +70,7 @@ final class WatchedGateway implements AutoCloseable {
         var file = Files.writeString(folder.resolve("gateway.yaml"), yaml).toString();
         var log = folder.resolve("gateway.log");
         this.api = new AdminApi(adminPort, token.reveal());
-        this.process = release == null
-                ? JavaProcess.start(log, JVM_FLAGS, Usher.class, "gateway", file)
-                : release.start(log, JVM_FLAGS, "gateway", file);
+        this.process = JavaProcess.start(log, JVM_FLAGS, Usher.class, "gateway", file);
     }
 
     void awaitReady() {

@@ -8,50 +8,40 @@ import java.util.TreeSet;
 
 /// Finds the changes of one [SurfaceList] that break a program written against a release. Additions break none, unless
 /// they are required. *Confined to one thread.*
-///
-/// @param announced the new values of aspects that were changed on purpose
-public record SurfaceComparison(SurfaceList released, SurfaceList current, SurfaceList announced) {
+public record SurfaceComparison(SurfaceList released, SurfaceList current) {
 
     /// The inputs without which the subject is refused. This set may only shrink.
     private static final String REQUIRES = "requires";
 
     private static final Set<String> GROWING_SETS = Set.of("values", "always", "labels", "permissions");
     private static final Set<String> RANGES = Set.of("range", "length");
-    private static final Set<String> ANNOUNCEABLE = Set.of("default", REQUIRES);
 
-    public List<String> breakingChanges() {
-        var changes = new ArrayList<String>();
+    public List<BreakingChange> breakingChanges() {
+        var changes = new ArrayList<BreakingChange>();
         for (var subject : released.subjects()) {
             if (current.has(subject)) {
-                changes.addAll(changedAspects(subject));
+                var aspects = new TreeSet<>(released.aspects(subject));
+                aspects.add(REQUIRES);
+                aspects.stream()
+                        .filter(aspect -> !isKept(subject, aspect))
+                        .forEach(aspect -> changes.addAll(changesOf(subject, aspect)));
             } else {
-                changes.add(subject + ": gone");
+                changes.add(new BreakingChange(subject, subject + ": gone"));
             }
-        }
-        for (var subject : announced.subjects()) {
-            announced.aspects(subject).stream()
-                    .filter(aspect -> !isAnnounced(subject, aspect) || isKept(subject, aspect))
-                    .forEach(aspect -> changes.add(subject + ": " + aspect + " " + announced.value(subject, aspect)
-                            + " is announced (expected: today's value of a changed default or requires)"));
         }
         return changes;
     }
 
-    private List<String> changedAspects(String subject) {
-        var aspects = new TreeSet<>(released.aspects(subject));
-        aspects.add(REQUIRES);
-        return aspects.stream()
-                .filter(aspect -> !isKept(subject, aspect) && !isAnnounced(subject, aspect))
-                .map(aspect -> "%s: %s is [%s] (expected: [%s], as released)"
-                        .formatted(subject, aspect, current.value(subject, aspect), released.value(subject, aspect)))
+    private List<BreakingChange> changesOf(String subject, String aspect) {
+        var description = "%s: %s is [%s] (expected: [%s], as released)"
+                .formatted(subject, aspect, current.value(subject, aspect), released.value(subject, aspect));
+        if (!GROWING_SETS.contains(aspect)) {
+            return List.of(new BreakingChange(subject, description));
+        }
+        return released.members(subject, aspect).stream()
+                .filter(member -> !current.members(subject, aspect).contains(member))
+                .map(member -> new BreakingChange(subject + " " + member, description))
                 .toList();
-    }
-
-    private boolean isAnnounced(String subject, String aspect) {
-        boolean splitsNow = current.value(subject, aspect).equals(released.value(subject, aspect) + " split at ,");
-        return (ANNOUNCEABLE.contains(aspect) || splitsNow)
-                && announced.aspects(subject).contains(aspect)
-                && announced.value(subject, aspect).equals(current.value(subject, aspect));
     }
 
     private boolean isKept(String subject, String aspect) {
@@ -66,7 +56,7 @@ public record SurfaceComparison(SurfaceList released, SurfaceList current, Surfa
         if (RANGES.contains(aspect)) {
             return now.isEmpty() || (bound(now, 0) <= bound(before, 0) && bound(now, 1) >= bound(before, 1));
         }
-        return now.equals(before) || (before.equals("duration") && now.equals("duration or time"));
+        return now.equals(before);
     }
 
     /// One end of a range such as `1..100`, `10ms..5m`, `1KiB..1MiB` or `..64`.

@@ -2,9 +2,8 @@ package dev.usher.gateway.upgrade.surface;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import dev.usher.gateway.testkit.Release;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,13 +25,13 @@ class SurfaceComparisonTest {
                 "proto"
             })
     void eachRemovalAndEachOtherTypeInAReleasedListIsFound(String name) {
-        var text = ProjectFiles.read(Path.of("src/test/releases/c3bdc7bb/surface", name + ".txt"));
+        var text = ProjectFiles.read(Release.LAST.fixtures().resolve("surface/" + name + ".txt"));
         var typeAspect = "\t(type|status|http)=";
         var typed = text.lines().filter(line -> line.matches(".*" + typeAspect + ".*"));
 
-        assertThat(changes(text, text, "")).isEmpty();
-        assertThat(changes(text, "", "")).hasSameSizeAs(SurfaceList.parse(text).subjects());
-        assertThat(changes(text, text.replaceAll(typeAspect, "$0other "), ""))
+        assertThat(changes(text, text)).isEmpty();
+        assertThat(changes(text, "")).hasSameSizeAs(SurfaceList.parse(text).subjects());
+        assertThat(changes(text, text.replaceAll(typeAspect, "$0other ")))
                 .isNotEmpty()
                 .hasSameSizeAs(typed.toList());
     }
@@ -49,7 +48,7 @@ class SurfaceComparisonTest {
             a;length=..64         | a
             """)
     void additionsAndWiderLimitsPass(String released, String current) {
-        assertThat(changes(lines(released), lines(current), "")).isEmpty();
+        assertThat(changes(lines(released), lines(current))).isEmpty();
     }
 
     @ParameterizedTest
@@ -66,39 +65,67 @@ class SurfaceComparisonTest {
             a;length=1..          | a;length=1..64        | a: length is [1..64]
             """)
     void whatBreaksAProgramIsNamed(String released, String current, String message) {
-        assertThat(changes(lines(released), lines(current), ""))
+        assertThat(changes(lines(released), lines(current)))
                 .singleElement()
                 .asString()
                 .startsWith(message);
     }
 
-    @Test
-    void anAnnouncedDefaultPasses() {
-        assertThat(changes("a\tdefault=5s", "a\tdefault=6s", "a\tdefault=6s")).isEmpty();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.b;default=5s                        | a.b;default=6s   | a.b
+            a.b;default=5s                        | a.b;default=6s   | b
+            usher x/usher x --y/usher z           | usher z          | usher x
+            GET $;always=a, b/GET $.a/GET $.b[].c | GET $;always=a/GET $.a | b
+            a;values=x, y                         | a;values=x       | a y
+            """)
+    void aBreakWithAnUpgradeStepPasses(String released, String current, String name) {
+        assertThat(mismatches(released, current, row(name))).isEmpty();
     }
 
-    @Test
-    void aListThatIsNowSplitAtCommasMustBeAnnounced() {
-        var split = "a\ttype=list of text split at ,";
-
-        assertThat(changes("a\ttype=list of text", split, split)).isEmpty();
-        assertThat(changes("a\ttype=list of text", split, "")).hasSize(1);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            usher x;exit=0/usher x --y | usher x;exit=1 | usher x | usher x --y: gone
+            a.b/a.b_c                  | a              | b       | a.b_c: gone
+            a                          | a              | a       | a: is among the changelog's breaking changes
+            """)
+    void anAnnouncementExcusesOnlyWhatItNames(String released, String current, String name, String message) {
+        assertThat(mismatches(released, current, row(name)))
+                .singleElement()
+                .asString()
+                .startsWith(message);
     }
 
-    @Test
-    void anAnnouncementCoversNoOtherValueAndNoType() {
-        assertThat(changes("a\tdefault=5s", "a\tdefault=7s", "a\tdefault=6s")).hasSize(2);
-        assertThat(changes("a\tdefault=5s", "a\tdefault=5s", "a\tdefault=5s")).hasSize(1);
-        assertThat(changes("a\ttype=text", "a\ttype=list", "a\ttype=list")).hasSize(2);
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "| `a` | It is gone. | |",
+                "| a field | It is gone. | Stop reading `a`. |",
+                "### Mended\n| `a` | It is gone. | Stop reading it. |",
+                "## 0.7.0\nCommit `1234`.\n### Breaking changes\n| `a` | It is gone. | Stop reading it. |"
+            })
+    void aBreakNeedsItsNameAndAStepInTheTableOfThisVersion(String text) {
+        assertThat(mismatches("a", "", text)).containsExactly("a: gone");
+    }
+
+    private static String row(String name) {
+        return "| `" + name + "` | It has changed. | Adapt your scripts. |";
+    }
+
+    private static List<String> mismatches(String released, String current, String rows) {
+        var today = SurfaceList.parse(lines(current));
+        return AnnouncedBreaks.since("1234", "## 0.8.0\n### Breaking changes\n" + rows + "\n## 0.7.0\nCommit `1234`.")
+                .mismatches(
+                        new SurfaceComparison(SurfaceList.parse(lines(released)), today).breakingChanges(),
+                        today.subjects());
     }
 
     private static String lines(String shortForm) {
         return shortForm.replace(';', '\t').replace('/', '\n');
     }
 
-    private static List<String> changes(String released, String current, String announced) {
-        return new SurfaceComparison(
-                        SurfaceList.parse(released), SurfaceList.parse(current), SurfaceList.parse(announced))
-                .breakingChanges();
+    private static List<String> changes(String released, String current) {
+        return new SurfaceComparison(SurfaceList.parse(released), SurfaceList.parse(current))
+                .breakingChanges().stream().map(BreakingChange::description).toList();
     }
 }

@@ -140,12 +140,6 @@ final class FieldDirector implements AutoCloseable {
         write("stop", kind.name());
     }
 
-    /// Has both processes killed, and returns when they run again.
-    void restart() {
-        write("restart", "");
-        FieldInstallation.await(name + " runs again", () -> !Files.exists(folder.resolve("restart")) && listening);
-    }
-
     boolean isStopping() {
         return stopping;
     }

@@ -12,7 +12,6 @@ final class FieldFlood {
     /// The time between two requests that the Director accepts.
     static final int INTERVAL_MILLIS = 40;
 
-    static final String WITHOUT_FAIR_SHARES = "without fair shares";
     static final String NAMED = "the status names the tenant";
 
     /// Without fair shares, three quarters are refused. A flood is too short to show the 2 % of a long one.
@@ -30,7 +29,7 @@ final class FieldFlood {
         traffic.flood(millis, random);
         var status = namesTenant(installation) ? NAMED : "the status does not name the tenant";
         director.end(TENANT_FLOOD);
-        history.add(TENANT_FLOOD, director.name, traffic.neighbour().fairShare ? status : WITHOUT_FAIR_SHARES, from);
+        history.add(TENANT_FLOOD, director.name, status, from);
     }
 
     private static boolean namesTenant(FieldInstallation installation) {
@@ -45,8 +44,7 @@ final class FieldFlood {
     static void check(FieldHistory history, FieldVerdict verdict) {
         var east = history.of(FieldCluster.EAST);
         east.all(TENANT_FLOOD)
-                .filter(event ->
-                        !event.detail().equals(WITHOUT_FAIR_SHARES) && FieldOverload.isUndisturbed(event, east))
+                .filter(event -> FieldOverload.isUndisturbed(event, east))
                 .forEach(event -> check(event, east.sent(), verdict));
     }
 

@@ -21,9 +21,6 @@ final class FieldRestarts {
     /// Has the Director killed, and ends before it is back, so only the command protects the traffic.
     private static final String RESTART = "cd \"$0\" && touch restart && while [ -e restart ]; do sleep 0.2; done";
 
-    /// The exit code of a release that lacks a command.
-    private static final int WRONG_USAGE = 2;
-
     private final FieldInstallation installation;
     private final FieldHistory history;
 
@@ -60,9 +57,6 @@ final class FieldRestarts {
         try (var command = gateway.startClient(
                 installation.launcher, "rollout", "run", "west", "--soak", "5s", "--", "sh", "-c", RESTART, folder)) {
             int exitCode = command.exitCode(900);
-            if (exitCode == WRONG_USAGE) {
-                restartWithDrains();
-            }
             if (exitCode != 0) {
                 // The command leaves the Director at which it has failed to the operator.
                 FieldInstallation.HOSTS.forEach(
@@ -75,24 +69,6 @@ final class FieldRestarts {
                     from);
         } finally {
             installation.directors.forEach(director -> director.end(Kind.ROLLOUT_RUN));
-        }
-    }
-
-    /// Gives a release without `rollout run` the same restarts. Like that command, it stops at a refused drain.
-    private void restartWithDrains() {
-        for (var director : installation.directors) {
-            if (!installation.gateways.stream().allMatch(gateway -> drain(gateway, director))) {
-                return;
-            }
-            director.restart();
-            installation.insist("POST", "/directors/" + director.name + "/undrain", "{}");
-            FieldClock.pass(FieldExcuses.RECOVERY);
-        }
-    }
-
-    private boolean drain(FieldGateway gateway, FieldDirector director) {
-        try (var command = gateway.startClient(installation.launcher, "drain", director.name, "--wait")) {
-            return command.exitCode(300) == 0;
         }
     }
 }

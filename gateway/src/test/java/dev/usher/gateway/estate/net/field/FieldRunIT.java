@@ -31,8 +31,6 @@ class FieldRunIT {
     private final Duration length = Duration.ofMinutes(Long.getLong("field.minutes", 15));
     private final Path launcher =
             Path.of(System.getProperty("field.usher", "bin/usher")).toAbsolutePath();
-    private final Path baseline =
-            Path.of(System.getProperty("field.baseline", launcher.toString())).toAbsolutePath();
     private final List<FieldEvent.Kind> kinds =
             FieldSchedule.kinds(Stream.ofNullable(System.getProperty("field.events"))
                     .flatMap(names -> Stream.of(names.split(",", -1)))
@@ -84,7 +82,6 @@ class FieldRunIT {
                 folder.resolve("prepare.log"), List.of("env", "-u", "USHER_WARM_UP", launcher.toString(), "prepare"))) {
             assertThat(prepare.exitCode(600)).as(prepare::output).isZero();
         }
-        boolean fairShare = FieldNeighbour.hasFairShares(baseline, folder);
         var history = new FieldHistory();
         try (var installation = new FieldInstallation(folder, launcher, layout)) {
             installation.start(history);
@@ -95,14 +92,14 @@ class FieldRunIT {
                         .anyMatch(gateway -> gateway.keepalived.states().contains("FAULT"))) {
                     history.addProblem("a gateway was not ready while the cluster was created");
                 }
-                run(installation, traffic, history, fairShare);
+                run(installation, traffic, history);
             }
         }
         history.save(folder.resolve("history"));
         return folder;
     }
 
-    private void run(FieldInstallation installation, FieldTraffic traffic, FieldHistory history, boolean fairShare)
+    private void run(FieldInstallation installation, FieldTraffic traffic, FieldHistory history)
             throws IOException, InterruptedException {
         try (var observer = new FieldObserver(installation, history)) {
             long start = FieldClock.now();
@@ -111,10 +108,9 @@ class FieldRunIT {
             if (installation.layout.upgrade()) {
                 actions.upgrade();
             }
-            // Only now, because release 0.5.0 exceeds the limit on requests with so many Devices.
             traffic.startCrowd(new Random(seed));
             // The last release may lack a setting of this cluster, and could then not read it from the store.
-            traffic.startNeighbour(new FieldNeighbour(installation, fairShare), new Random(seed));
+            traffic.startNeighbour(new FieldNeighbour(installation), new Random(seed));
             actions.run(FieldSchedule.draw(random, length, kinds));
             FieldClock.pass(Math.max(30_000, start + length.toMillis() - FieldClock.now()));
             traffic.finish();

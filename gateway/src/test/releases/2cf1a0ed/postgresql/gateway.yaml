@@ -1,0 +1,29 @@
+version: 1
+gateway: {name: edge, data_dir: data, shutdown: {ready_delay: 0s}}
+admin:
+  address: 127.0.0.1:8480
+  api_tokens: [{name: ci, email: ci@example.com, digest: "sha256:ae5e702a9d41adc79f479b68a1cf94bd0947df22cc0e410a2e892e83a9a416fc", permissions: [CLUSTER_READ,CLUSTER_CREATE,CLUSTER_UPDATE,CLUSTER_DELETE,DIRECTOR_READ,DIRECTOR_CREATE,DIRECTOR_UPDATE,DIRECTOR_DELETE,DEVICE_READ,DEVICE_CREATE,DEVICE_UPDATE,DEVICE_DELETE]}]
+control: {address: "127.0.0.1:8482", tls: {cert_file: control.crt, key_file: control.key}}
+store: {url: "postgresql://usher@127.0.0.1:5432/usher", secret_key: "24e33a04941b0bb944b9aa60e7786f355775ce6ba059646cfb9f32ec50a18742"}
+log: {access: {format: "off"}}
+listeners:
+  - name: agents
+    address: 127.0.0.1:8080
+    routes:
+      - {match: {path_prefix: /declared}, target: {cluster: declared, service: http}}
+      - {match: {path_prefix: /disabled}, target: {cluster: disabled, service: http}}
+      - {match: {path_prefix: /pool}, target: {cluster: pool, service: http}}
+      - target: {cluster: managed, service: http}
+clusters:
+  - name: declared
+    directors:
+      - {name: d-1, address: 127.77.0.1, port: 931, services: {http: 901}}
+      - {name: d-2, address: 127.77.0.1, port: 933, services: {http: 901}}
+      - {name: d-3, address: 127.77.0.1, port: 935, services: {http: 901}}
+    access:
+      tokens: {enabled: true, list: [{name: leaked, digest: "sha256:2aef70f58b6709403bd57424215561638408a9bf0350bbad188d964a3f84486b", expires: unlimited}]}
+  - name: disabled
+    directors:
+      - {name: x-1, address: 127.77.0.1, port: 941, services: {http: 901}}
+      - {name: x-2, address: 127.77.0.1, port: 943, services: {http: 901}}
+      - {name: x-3, address: 127.77.0.1, port: 945, services: {http: 901}}
