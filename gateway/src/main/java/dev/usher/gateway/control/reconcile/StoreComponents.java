@@ -27,7 +27,8 @@ public record StoreComponents(
     /// Opens the configured store; null if there is none.
     ///
     /// @param predecessor the id of the process that this one replaces; 0 for none
-    /// @throws UncheckedIOException when the encryption key cannot be read or created
+    /// @throws UncheckedIOException when the encryption key cannot be read or created, or a gateway older than the
+    ///     previous release runs on the store
     public static @Nullable StoreComponents open(GatewayConfiguration configuration, long predecessor, Ticker ticker) {
         var settings = configuration.store();
         if (settings == null) {

@@ -26,11 +26,8 @@ record StoredSoakReports(List<SoakReport.Received> others) {
     /// For how long after its last report a gateway that took no part in the drain is taken to have the cluster.
     private static final Duration UNCONFIRMED_SILENCE_MAX = Duration.ofMinutes(10);
 
-    /// The level of settings of 0.5.0, the first release that reports.
-    private static final int REPORTING_LEVEL = 7;
-
-    /// Stores this gateway's report `own`, and reads those of the others. A running gateway of 0.5.0 or later
-    /// that has stored none gets an old, empty report.
+    /// Stores this gateway's report `own`, and reads those of the others. A running gateway that has stored none
+    /// gets an old, empty report.
     ///
     /// @param step the rollout's open step, or null if there is none
     static StoredSoakReports exchange(
@@ -47,7 +44,6 @@ record StoredSoakReports(List<SoakReport.Received> others) {
                 .toList();
         // A gateway that is overloaded also misses heartbeats, so it counts for as long as it counts as running.
         var missing = transaction.runningGateways().stream()
-                .filter(gateway -> gateway.settingsLevel() >= REPORTING_LEVEL)
                 .map(RunningGateway::name)
                 .filter(name -> !name.equals(self.name()))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -16,7 +16,6 @@ import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.net.IpRange;
-import dev.usher.gateway.core.net.IpRangeSubtraction;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// Each column is read on its own, so that the access rules apply whatever else a newer version has written. An item of
 /// the allow-list that is not understood admits nobody.
 ///
-/// Released gateways know no deny list. With one, the columns `restricted` and `sources` therefore hold the allow-list
-/// less the denied addresses, and the two lists as they were written stand in `settings`. A released gateway then
-/// refuses the same senders, and changes no row that has this unknown key.
+/// A cluster with a deny list has both of its lists in `settings`. The columns `restricted` and `sources` then admit
+/// nobody, because a gateway falls back on them if it does not understand those lists.
 final class ClusterColumns implements RowFormat.Columns {
 
     private static final String SIDECAR_REVISION = "configuration";
@@ -76,11 +74,9 @@ final class ClusterColumns implements RowFormat.Columns {
                 .map(issuer -> issuer.withSecret(ClusterColumns::ciphertext))
                 .toList();
         Since.stored(IssuerSettings.STORED, issuers).forEach(policies::put);
-        var deny = settings.access().deny();
-        if (!deny.isEmpty()) {
+        if (!settings.access().deny().isEmpty()) {
             policies.put(ACCESS, Since.stored(ClusterAccessSettings.SOURCE_KEYS, settings.access()));
-            var allowed = restriction.enabled() ? restriction.sources() : IpRangeSubtraction.ALL_ADDRESSES;
-            restriction = new ClusterAccessSettings.Restriction(true, IpRangeSubtraction.subtract(allowed, deny));
+            restriction = new ClusterAccessSettings.Restriction(true, List.of());
         }
         var growth = row.growth() == null ? null : row.growth().encode();
         var type = StoredType.of(settings.type(), policies.encode());

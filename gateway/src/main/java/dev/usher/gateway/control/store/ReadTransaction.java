@@ -155,6 +155,7 @@ public interface ReadTransaction {
     GatewayReportRows gatewayReports();
 
     /// Gateways with a heartbeat in the last 30 s, sorted by name, without processes that another one has replaced.
+    /// Those older than the previous release are left out, as they had stopped when this gateway joined the store.
     List<RunningGateway> runningGateways();
 
     /// Returns the gateway processes with a heartbeat in the last hour, as [GatewayInstance#toString] writes

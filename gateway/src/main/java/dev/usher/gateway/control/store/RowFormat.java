@@ -367,7 +367,7 @@ public record RowFormat<T>(
                 "services", row.services(),
                 "enabled", row.enabled(),
                 "enabled_before", row.enabledBeforeClusterDisabled(),
-                // Nothing uses this column, but the table requires it, and earlier releases read it.
+                // Nothing uses this column, but the table requires it, and 0.7.0 reads it.
                 "delivered", false,
                 "revision", row.revision(),
                 "created", row.createdEpochMillis(),
@@ -417,8 +417,7 @@ public record RowFormat<T>(
                                         each.getValue() instanceof String text ? text : "")));
     }
 
-    /// Returns the JSON for a Director's column `settings`. It returns null if all keys have their defaults, as in
-    /// a row that an older gateway wrote.
+    /// Returns the JSON for a Director's column `settings`. It returns null if there is no key to store.
     private static @Nullable String directorJson(DirectorSettings director) {
         var values = Since.stored(DIRECTOR_JSON, director);
         return values.isEmpty() ? null : new JsonObject(values).encode();

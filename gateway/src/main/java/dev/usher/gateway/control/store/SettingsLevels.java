@@ -5,7 +5,6 @@ import dev.usher.foundation.setting.Shape;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.Since;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +18,12 @@ import org.jspecify.annotations.Nullable;
 /// level. A level has all settings of the levels below it.
 ///
 /// Each gateway announces its level with its heartbeat. A level that was released never changes: a new key, or
-/// a new value of a key with a fixed set of values, is declared with a new level by [Since].
+/// a new value of a key with a fixed set of values, is declared with this release's level by [Since].
 public final class SettingsLevels {
-
-    private static final String SCHEDULE_WITHOUT_CRON = "update.method: schedule without cron";
-    private static final String HASH_ON_TRACE_ID = "balancing.hash_on: trace_id";
-    private static final String HASH_ON_RESOURCE = "balancing.hash_on: resource";
 
     /// The settings level that each stored key needs. A key with a fixed set of values has one entry `key: value`
     /// for each value.
     static final Map<String, Integer> LEVELS = declaredLevels();
-
-    /// The highest settings level, which is the level that this version of Usher reads.
-    public static final int CURRENT = Collections.max(LEVELS.values());
 
     private SettingsLevels() {}
 
@@ -40,16 +32,6 @@ public final class SettingsLevels {
     public static SortedMap<String, Integer> needed(ClusterSettings cluster) {
         var levels = new TreeMap<String, Integer>();
         Since.stored(ClusterSettings.API_KEYS, cluster).forEach((key, value) -> add(key, value, levels::put));
-        var update = cluster.policies().update();
-        if (update != null && update.isScheduledByInterval()) {
-            levels.put(SCHEDULE_WITHOUT_CRON, LEVELS.get(SCHEDULE_WITHOUT_CRON));
-        }
-        if (cluster.policies().balancing().splitsTraces()) {
-            levels.put(HASH_ON_TRACE_ID, LEVELS.get(HASH_ON_TRACE_ID));
-        }
-        if (cluster.policies().balancing().splitsResources()) {
-            levels.put(HASH_ON_RESOURCE, LEVELS.get(HASH_ON_RESOURCE));
-        }
         return levels;
     }
 
@@ -77,8 +59,8 @@ public final class SettingsLevels {
     }
 
     private static Map<String, Integer> declaredLevels() {
-        var levels = new HashMap<>(Map.of(SCHEDULE_WITHOUT_CRON, 3, HASH_ON_TRACE_ID, 5, HASH_ON_RESOURCE, 9));
-        declare("", ClusterSettings.API_KEYS, Since.FIRST_RELEASE, levels);
+        var levels = new HashMap<String, Integer>();
+        declare("", ClusterSettings.API_KEYS, Since.PREVIOUS_RELEASE, levels);
         return Map.copyOf(levels);
     }
 

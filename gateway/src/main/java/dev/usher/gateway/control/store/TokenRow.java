@@ -126,7 +126,7 @@ public record TokenRow(
                 replacedBy);
     }
 
-    /// The attributes as they are stored; null for none, as in a row that an older gateway wrote.
+    /// The attributes as they are stored; null for none.
     public @Nullable String attributesJson() {
         return attributes.isEmpty() ? null : new JsonObject(new TreeMap<String, Object>(attributes)).encode();
     }

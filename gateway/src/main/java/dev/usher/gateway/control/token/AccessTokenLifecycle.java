@@ -103,7 +103,6 @@ public record AccessTokenLifecycle(
                 boolean nameTaken = body.name() != null && transaction.hasUnrevokedToken(cluster, body.name());
                 AccessTokenRules.checkCount(transaction.unrevokedTokenCount(cluster) + 1, violations);
                 AccessTokenRules.check(body, "", nameTaken, configuration.listeners(), violations);
-                AccessTokenRules.checkGateways(body.newKeys(), transaction, violations);
                 if (body.digest() != null) {
                     new TokenImport(transaction, configuration.clusters(), configuration.listeners(), violations)
                             .checkDigest("", body.digest(), "");
@@ -238,9 +237,6 @@ public record AccessTokenLifecycle(
             long now = ticker.epochMillis();
             var after = update.applyTo(base.apply(row), now, violations);
             TokenUpdate.checkExpiry(row, after, now, violations);
-            if (!TokenChange.of(after).equals(TokenChange.of(row))) {
-                AccessTokenRules.checkGateways(TokenChange.of(after).newKeys(), transaction, violations);
-            }
             return violations.hasNoErrors() ? updatePlan(author, row, after) : ChangePlan.rejected(violations.errors());
         };
     }

@@ -150,16 +150,6 @@ public record AccessTokenRequestBody(
         return TokenDigest.parse(digits.startsWith("sha256:") ? digits : "sha256:" + digits);
     }
 
-    /// Returns the keys that this request uses and that older gateways do not know. They are refused while such a
-    /// gateway runs.
-    List<String> newKeys() {
-        var keys = new ArrayList<>(new TokenChange(attributes, bytesPerSecond).newKeys());
-        if (digest != null) {
-            keys.add(DIGEST.name());
-        }
-        return keys;
-    }
-
     TokenRow toRow(ClusterName cluster, String id, TokenDigest tokenDigest, long now) {
         return new TokenRow(
                 id,

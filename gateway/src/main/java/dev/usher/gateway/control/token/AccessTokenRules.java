@@ -86,17 +86,6 @@ public final class AccessTokenRules {
         checkListeners(at, body.listeners(), listeners, violations);
     }
 
-    /// Adds a violation if a request uses any of `keys` while an older gateway runs that does not know them.
-    static void checkGateways(Collection<String> keys, ReadTransaction records, RuleViolationCollector violations) {
-        if (!keys.isEmpty()) {
-            OlderGatewayRule.check(
-                    records.runningGateways(),
-                    Map.of(),
-                    keys.stream().collect(Collectors.toMap(key -> key, _ -> TokenAttributes.LEVEL)),
-                    violations);
-        }
-    }
-
     private static void checkListeners(
             String at, List<ListenerName> requested, Set<ListenerName> listeners, RuleViolationCollector violations) {
         var seen = new HashSet<ListenerName>();

@@ -17,16 +17,4 @@ public record TokenChange(Map<String, String> attributes, long bytesPerSecond) {
     static TokenChange of(TokenRow row) {
         return new TokenChange(row.attributes(), row.bytesPerSecond());
     }
-
-    /// Returns the names of the settings that are set here and that older gateways would ignore.
-    List<String> newKeys() {
-        var keys = new ArrayList<String>();
-        if (!attributes.isEmpty()) {
-            keys.add(TokenAttributes.KEY.name());
-        }
-        if (bytesPerSecond != TokenByteRate.UNLIMITED) {
-            keys.add(TokenByteRate.KEY.name());
-        }
-        return keys;
-    }
 }

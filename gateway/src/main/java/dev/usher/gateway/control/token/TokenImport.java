@@ -85,7 +85,6 @@ public final class TokenImport {
             }
         }
         AccessTokenRules.checkCount(records.unrevokedTokenCount(cluster) + rows.size(), violations);
-        AccessTokenRules.checkGateways(List.of("tokens"), records, violations);
         return rows;
     }
 

@@ -39,7 +39,6 @@ public record TokenRotation(Duration overlap, AccessTokenRequestBody.@Nullable V
             violations.add("", Code.NAME_TAKEN, oldName(old) + " is taken (expected: free, for the old token)");
         }
         AccessTokenRules.checkCount(records.unrevokedTokenCount(old.cluster()) + 1, violations);
-        AccessTokenRules.checkGateways(List.of("overlap"), records, violations);
     }
 
     TokenRow successor(TokenRow old, String id, TokenDigest digest, long now) {

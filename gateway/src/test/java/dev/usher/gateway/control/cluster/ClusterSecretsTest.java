@@ -68,13 +68,6 @@ class ClusterSecretsTest {
         assertThat(SidecarConfigWriter.write(cluster, List.of(), List.of())).contains("check: tcp");
     }
 
-    @Test
-    void headersWaitForOlderGateways() {
-        editors.store.setRunningGateways(new RunningGateway("edge-1", 3));
-
-        assertThat(TestClusterEditing.codes(setHeaders())).containsOnly("older_gateway");
-    }
-
     private CompletableFuture<ChangeResult<ClusterRow>> setHeaders() {
         return editors.clusters.update(
                 new ChangeAuthor("ops@example.com", ""), new ClusterName("eu-west"), null, HEADERS, false);

@@ -56,15 +56,6 @@ class DirectorDescriptionTest {
     }
 
     @Test
-    void isRefusedBesideAGatewayThatWouldLoseIt() {
-        editors.store.setRunningGateways(new RunningGateway("edge-1", 3));
-
-        assertThat(codes(describe("Rack 4"))).containsExactly("older_gateway");
-        editors.createCluster("eu-west");
-        assertThat(codes(describeInCluster())).containsExactly("older_gateway");
-    }
-
-    @Test
     void isStoredAsJsonAndReadBesideAKeyOfANewerVersion() {
         var row = done(describe("Rack 4"));
         var columns = RowFormat.DIRECTOR.toColumns().apply(row);

@@ -10,7 +10,7 @@ import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.RunningGateway;
-import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import io.vertx.core.json.JsonObject;
@@ -20,12 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// The older gateway of these tests is one level below the keys without a tag. The rule is thus tested also in a
+/// release that adds no setting.
 class OlderGatewayRuleTest {
 
     private static final ClusterName EU = new ClusterName("eu-west");
-    private static final String SLOW_START = "{\"balancing\": {\"slow_start\": \"10s\"}}";
-    private static final RunningGateway OLD = new RunningGateway("edge-1", 1);
-    private static final RunningGateway NEW = new RunningGateway("edge-2", SettingsLevels.CURRENT);
+    private static final String HEALTH_PORT = "{\"health\": {\"port\": 9000}}";
+    private static final RunningGateway OLD = new RunningGateway("edge-1", Since.PREVIOUS_RELEASE - 1);
+    private static final RunningGateway NEW = new RunningGateway("edge-2", Since.THIS_RELEASE);
 
     private final TestClusterEditing editors = new TestClusterEditing();
 
@@ -38,50 +40,20 @@ class OlderGatewayRuleTest {
 
     @Test
     void aSettingIsRefusedUntilEveryGatewayReadsIt() {
-        assertThat(refused(update(SLOW_START)))
-                .containsExactly("/balancing/slow_start older_gateway: balancing.slow_start cannot be read by the older"
+        assertThat(refused(update(HEALTH_PORT)))
+                .containsExactly("/health/port older_gateway: health.port cannot be read by the older"
                         + " version of gateway edge-1 (expected: this setting after the upgrade there)");
-        assertThat(codes(update("{\"services\": {\"http\": {\"protocol\": \"h2c\"}}}")))
-                .containsOnly("older_gateway");
-        done(update("{\"balancing\": {\"policy\": \"round_robin\"}}"));
 
-        editors.store.setRunningGateways(NEW);
+        editors.store.setRunningGateways(new RunningGateway("edge-1", Since.PREVIOUS_RELEASE), NEW);
 
-        done(update(SLOW_START));
+        done(update(HEALTH_PORT));
     }
 
-    /// The console's wizard recognises this refusal by its pointer and its code.
     @Test
-    void fairSharesWaitForGatewaysOfTheLevelBefore() {
-        editors.store.setRunningGateways(new RunningGateway("edge-1", 8), NEW);
+    void aSettingOfAStandaloneDirectorIsRefused() {
+        var director = "{\"name\": \"alone\", \"type\": \"self_managed\", \"address\": \"10.0.9.9\", \"zone\": \"a\"}";
 
-        assertThat(refused(update("{\"balancing\": {\"fair_share\": true}}")))
-                .singleElement()
-                .asString()
-                .startsWith("/balancing/fair_share older_gateway: ");
-        done(update("{\"balancing\": {\"fair_share\": false}}"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"resource", "resource:service.name"})
-    void hashingOnResourcesWaitsForTheLastRelease(String key) {
-        var balancing = "{\"balancing\": {\"policy\": \"consistent_hash\", \"hash_on\": \"%s\"}}";
-        editors.store.setRunningGateways(new RunningGateway("edge-1", 8), NEW);
-        done(update(balancing.formatted("trace_id")));
-
-        assertThat(refused(update(balancing.formatted(key))))
-                .singleElement()
-                .asString()
-                .startsWith("/balancing/hash_on older_gateway: ");
-
-        editors.store.setRunningGateways(NEW);
-
-        assertThat(done(update(balancing.formatted(key)))
-                        .settings()
-                        .policies()
-                        .balancing()
-                        .hashOn())
-                .hasToString(key);
+        assertThat(codes(editors.directors.create(AUTHOR, director, true))).containsOnly("older_gateway");
     }
 
     @Test
@@ -90,26 +62,6 @@ class OlderGatewayRuleTest {
         var shown = new JsonObject(SettingsWriter.IN_FORCE.write(ClusterSettings.API_KEYS, before.settings()));
 
         assertThat(done(update(shown.encode()))).isEqualTo(before);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"subject_claim", "audience_claim", "proxy"})
-    void aNewKeyOfAStoredIssuerIsRefused(String key) {
-        var issuers = """
-                {"access": {"tokens": {"issuers": [
-                  {"name": "p", "issuer": "https://a.test", "audience": "u", "subjects": ["a"], "KEY": "sub"}]}}}""";
-        editors.store.setRunningGateways(new RunningGateway("edge-1", 6), NEW);
-        done(update(issuers.replace("KEY", "subject_claim")));
-
-        assertThat(codes(update(issuers.replace("KEY", key).replace("\"sub\"", "\"other\""))))
-                .containsExactly("older_gateway");
-    }
-
-    @Test
-    void aPoolIsRefused() {
-        var pool = "{\"name\": \"main\", \"directors\": [\"host-1:4318\"]}";
-
-        assertThat(codes(editors.clusters.create(AUTHOR, pool, true))).containsExactly("older_gateway");
     }
 
     @Test
@@ -121,13 +73,13 @@ class OlderGatewayRuleTest {
         var creation = editors.clusters.create(AUTHOR, """
                 {"name": "eu-north", "type": "self_managed", "plaintext": "accepted", "directors": %s}""".formatted(names), true);
 
-        assertThat(codes(creation)).containsExactly("older_gateway");
+        assertThat(codes(creation)).containsOnly("older_gateway");
     }
 
     @Test
     void aSettingThatIsStoredAlreadyKeepsNoAccessRuleFromChanging() {
         editors.store.setRunningGateways(NEW);
-        done(update(SLOW_START));
+        done(update(HEALTH_PORT));
         editors.store.setRunningGateways(OLD, NEW);
 
         var change = editors.clusters.updateRestriction(
@@ -135,7 +87,7 @@ class OlderGatewayRuleTest {
 
         assertThat(((ChangeResult.Done<ClusterRow>) change.join()).warnings())
                 .extracting(warning -> warning.code().label())
-                .containsExactly("older_gateway");
+                .containsOnly("older_gateway");
     }
 
     private CompletableFuture<ChangeResult<ClusterRow>> update(String json) {

@@ -199,8 +199,8 @@ class JudgedByAllGatewaysIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"seen = seen - 30000", "settings_level = 6"})
-    void aGatewayThatIsDeadOrTooOldToReportIsNotAwaited(String change) throws SQLException {
+    @ValueSource(strings = {"seen = seen - 30000", "settings_level = 8"})
+    void aGatewayThatIsDeadOrOlderThanThePreviousReleaseIsNotAwaited(String change) throws SQLException {
         install();
 
         execute("delete from gateway_overview");

@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredDenyListTest {
     private static final List<IpRange> RANGES = Stream.of(
@@ -34,42 +36,28 @@ class StoredDenyListTest {
             .toList();
 
     @Test
-    void theColumnsThatReleasedGatewaysReadAdmitTheSameAddresses() {
+    void bothListsAreReadBack() {
         for (int seed = 0; seed < 200; seed++) {
             var random = new Random(seed);
-            var allowed = someRanges(random);
-            var denied = someRanges(random);
-            boolean enabled = random.nextBoolean();
-            var row = row(enabled, allowed, denied);
+            var row = row(random.nextBoolean(), someRanges(random), someRanges(random));
 
-            RowFormat.Columns columns = ClusterColumns.write(row)::get;
+            var read = ClusterColumns.read(ClusterColumns.write(row)::get);
 
-            assertThat(ClusterColumns.read(columns).settings().access())
-                    .isEqualTo(row.settings().access());
-            var released = IpAllowList.of(columns.list("sources", IpRange::parse));
-            var allowList = IpAllowList.of(allowed);
-            var denyList = IpAllowList.of(denied);
-            for (var address : edges()) {
-                assertThat(!columns.flag("restricted") || released.contains(address))
-                        .as("seed %d, %s", seed, address)
-                        .isEqualTo((!enabled || allowList.contains(address)) && !denyList.contains(address));
-            }
+            assertThat(read.settings().access()).as("seed %d", seed).isEqualTo(row.settings().access());
         }
     }
 
-    @Test
-    void aDeniedSourceThatIsNotUnderstoodStaysRefused() {
-        var denied = IpRange.parse("10.1.2.3");
-        var columns = ClusterColumns.write(row(false, List.of(), List.of(denied)));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listsThatAreNotUnderstoodAdmitNobody(boolean restricted) {
+        var columns = ClusterColumns.write(
+                row(restricted, List.of(IpRange.parse("10.0.0.0/8")), List.of(IpRange.parse("10.1.2.3"))));
         columns.put("settings", String.valueOf(columns.get("settings")).replace("10.1.2.3", "country:xx"));
 
         var row = ClusterColumns.read(columns::get);
 
-        var restriction = row.settings().access().restriction();
         assertThat(row.unreadable()).isNotNull();
-        assertThat(restriction.enabled()).isTrue();
-        assertThat(IpAllowList.of(restriction.sources()).contains(denied.first()))
-                .isFalse();
+        assertThat(row.settings().access().restriction().admitsNobody()).isTrue();
     }
 
     @Test
@@ -99,21 +87,8 @@ class StoredDenyListTest {
         }
     }
 
-    @Test
-    void aDenyListNeedsALevelThatNoEarlierReleaseHas() {
-        assertThat(SettingsLevels.needed(row(false, List.of(), RANGES).settings()))
-                .containsEntry("access.deny", 8);
-    }
-
     private static List<IpRange> someRanges(Random random) {
         return RANGES.stream().filter(_ -> random.nextInt(4) == 0).toList();
-    }
-
-    private static List<IpAddress> edges() {
-        return RANGES.stream()
-                .flatMap(range -> Stream.of(range.first(), range.last()))
-                .flatMap(end -> Stream.of(-1, 0, 1).map(step -> new IpAddress(end.high(), end.low() + step)))
-                .toList();
     }
 
     private static ClusterRow row(boolean enabled, List<IpRange> allowed, List<IpRange> denied) {

@@ -86,13 +86,12 @@ public final class ResourceSettings {
     }
 
     /// Returns the manifest entry that `usher export` prints, with which `usher apply` restores the object.
-    /// Empty keys are written too, where leaving them out would keep a later value. The policies are replaced
-    /// whole, and omit the defaults of newer keys.
+    /// Empty keys are written too, where leaving them out would keep a later value.
     public static JsonObject restoring(ResourceKind kind, JsonObject object) {
         var entry = exported(kind, object);
         if (kind == ResourceKind.DIRECTOR && object.getValue("cluster") == null) {
             entry.getMap().putIfAbsent("services", Map.of());
-            entry.mergeIn(emptyDescription(object));
+            entry.getMap().putIfAbsent("description", "");
         }
         if (kind == ResourceKind.TOKEN) {
             entry.getMap().putIfAbsent("bytes_per_second", null);
@@ -101,7 +100,7 @@ public final class ResourceSettings {
             return entry;
         }
         for (var director : AdminApiClient.objects(entry, "directors")) {
-            director.mergeIn(emptyDescription(director));
+            director.getMap().putIfAbsent("description", "");
             if (entry.containsKey("port")) {
                 director.put("port", director.getValue("port"));
             }
@@ -109,38 +108,7 @@ public final class ResourceSettings {
         if (ClusterFormat.of(object) == ClusterFormat.POOL) {
             entry.put("discover", entry.getValue("discover"));
         }
-        // This comes first, as a section equals its default only while it has all of its keys.
-        var values = entry.getMap();
-        if (values.get("balancing") instanceof Map<?, ?> balancing) {
-            values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
-        }
-        var shortened =
-                new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.SECOND_RELEASE));
-        if (entry.getValue("access") instanceof JsonObject access) {
-            // A deep merge takes the shortened issuers, and keeps the empty lists.
-            entry.put("access", access.copy().mergeIn(shortened.getJsonObject("access", JsonObject.of()), true));
-        }
-        return entry.mergeIn(pick(shortened, ClusterPolicies.KEYS));
-    }
-
-    /// Returns an object with an empty `description` if the Director has that key with the value null, and
-    /// otherwise an empty object. An older gateway shows no such key, and would refuse it.
-    private static JsonObject emptyDescription(JsonObject director) {
-        return director.containsKey("description") && director.getValue("description") == null
-                ? JsonObject.of("description", "")
-                : JsonObject.of();
-    }
-
-    /// Removes an empty `access.deny` from the request `cluster` if there is no deny list to clear, as an older
-    /// gateway would refuse the key.
-    ///
-    /// @param current the cluster as it is now; empty for a new cluster
-    public static void dropNeedlessDeny(JsonObject cluster, JsonObject current) {
-        if (cluster.getValue("access") instanceof JsonObject access
-                && (access.getValue("deny") == null || JsonArray.of().equals(access.getValue("deny")))
-                && !current.getJsonObject("access", JsonObject.of()).containsKey("deny")) {
-            access.remove("deny");
-        }
+        return entry;
     }
 
     /// Gives the port of a cluster to those of its Directors that have `port: null`.

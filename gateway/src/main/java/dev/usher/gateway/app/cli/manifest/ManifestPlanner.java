@@ -108,7 +108,6 @@ final class ManifestPlanner {
         }
         if (entry.kind() == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, JsonObject.of());
-            ResourceSettings.dropNeedlessDeny(body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
         var result = JsonObject.of();
@@ -190,7 +189,6 @@ final class ManifestPlanner {
         if (kind == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, current);
             ResourceSettings.resolvePorts(body);
-            ResourceSettings.dropNeedlessDeny(body, current);
         }
         var result = dryRun(entry, current, body);
         var after = ResourceSettings.of(kind, result);

@@ -11,11 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/// Refuses a setting that a running gateway of an older version cannot read. The released versions ignore the whole
-/// cluster's row then, with all later changes of its allow-list and its tokens.
+/// Refuses a setting that a running gateway of an older version cannot read. That gateway would leave the setting
+/// out, and would refuse every change of the object that has it.
 public final class OlderGatewayRule {
-
-    private static final int GROWTH_LEVEL = 4;
 
     private OlderGatewayRule() {}
 
@@ -41,38 +39,27 @@ public final class OlderGatewayRule {
         check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
     }
 
-    /// Adds a violation if a running gateway is too old to know the growth of a cluster. Such a gateway would
-    /// configure the sidecars without the newcomers, and could start a rollout meanwhile.
-    public static void checkGrowth(List<RunningGateway> gateways, RuleViolationCollector violations) {
-        check(gateways, Map.of(), Map.of("directors: a growth", GROWTH_LEVEL), violations);
-    }
-
     /// Adds a violation for each setting in `needed` that a running gateway is too old to read, or only a
     /// warning if `stored` has the setting already. Both maps give the settings level that a gateway needs, by
     /// the path of the setting.
-    public static void check(
+    private static void check(
             List<RunningGateway> gateways,
             Map<String, Integer> stored,
             Map<String, Integer> needed,
             RuleViolationCollector violations) {
-        var reported = new HashSet<String>();
-        needed.forEach((path, level) -> {
-            // The first keys of an issuer can only be set together.
-            var setting = level > IssuerSettings.FIRST_LEVEL
-                    ? path
-                    : path.replaceFirst("(?<=^access\\.tokens\\.issuers)\\..*", "");
+        needed.forEach((setting, level) -> {
             var older = gateways.stream()
                     .filter(gateway -> gateway.settingsLevel() < level)
                     .map(RunningGateway::name)
                     .distinct()
                     .toList();
-            if (older.isEmpty() || !reported.add(setting)) {
+            if (older.isEmpty()) {
                 return;
             }
             var key = setting.split(":|\\.\\*|(?<=^directors)\\.", 2)[0];
             var problem = setting + " cannot be read by the older version of gateway" + (older.size() == 1 ? " " : "s ")
                     + String.join(", ", older);
-            if (stored.keySet().stream().anyMatch(each -> each.equals(setting) || each.startsWith(setting + "."))) {
+            if (stored.containsKey(setting)) {
                 violations.addWarning(
                         key,
                         Code.OLDER_GATEWAY,

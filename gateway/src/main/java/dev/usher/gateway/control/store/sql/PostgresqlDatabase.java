@@ -20,7 +20,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// holds the lock and stays idle.
 ///
 /// Nothing is kept in a session, so that a pooler may give each transaction another one. *Thread-safe:* a monitor
-/// guards the identity check and the choice of the server.
+/// guards the two checks and the choice of the server.
 final class PostgresqlDatabase implements SqlDatabase {
 
     private static final int CONNECT_SECONDS = 5;
@@ -37,6 +37,7 @@ final class PostgresqlDatabase implements SqlDatabase {
 
     private final DatabaseLocation.Postgresql location;
     private final StoreIdentityCheck identity;
+    private final UnsupportedGatewayCheck unsupportedGateways = new UnsupportedGatewayCheck();
     private final AtomicInteger generation = new AtomicInteger();
     private volatile DatabaseLocation.Server server;
 
@@ -75,6 +76,7 @@ final class PostgresqlDatabase implements SqlDatabase {
         }
         var source = source(server);
         try {
+            unsupportedGateways.run(this, source);
             SqlSchemaMigrator.migrate(source, "postgresql", identity.expectedId());
         } catch (SQLException problem) {
             throw PostgresqlRights.explain(problem, source);
@@ -149,9 +151,6 @@ final class PostgresqlDatabase implements SqlDatabase {
             connection.setAutoCommit(false);
             statement.execute(TIMEOUTS);
             checkIdentity(connection);
-            if (holds(connection, IS_WRITABLE)) {
-                FirstReleaseSchemaVersion.update(connection);
-            }
             connection.commit();
             connection.setReadOnly(use == ConnectionUse.READING);
             return connection;

@@ -31,6 +31,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
             insert into activity (id, user_name, user_ip, object_type, object, action, description, search, created)
             values (?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
+    /// The table requires the column `activity`, which only 0.7.0 reads.
     private static final String PUT_DRAIN_COMMAND = """
             insert into drain_command (director, given, process, activity)
             values (?, ?, ?, (select value from counter where kind = 'activity'))
@@ -216,8 +217,6 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     @Override
     public void recordDrainCommand(DirectorName director, long epochMillis, String process) {
         sql.update(PUT_DRAIN_COMMAND, director, epochMillis, process);
-        // A gateway of release c3bdc7bb compares this column with the time of an undrain that it saves late.
-        sql.update("update drain set created = ? where director = ?", epochMillis, director);
         counters.incrementAndGet("directors");
     }
 

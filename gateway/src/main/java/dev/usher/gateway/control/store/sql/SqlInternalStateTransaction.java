@@ -9,7 +9,7 @@ import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.control.store.RowFormat;
-import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -119,7 +119,7 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
                         + ") on conflict (name) do update set address = excluded.address, seen = excluded.seen",
                 gateway,
                 address,
-                SettingsLevels.CURRENT);
+                Since.THIS_RELEASE);
         sql.update("delete from gateway where seen < " + now + " - ?", GATEWAY_EXPIRY_MILLIS);
         sql.update("update gateway set seen = " + now + " where seen > " + now + " + ?", HEARTBEAT_AHEAD_MILLIS_MAX);
     }
@@ -131,7 +131,7 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
                         + sql.database().currentMillisSql()
                         + ", ?) on conflict (name) do update set seen = excluded.seen, carried = excluded.carried",
                 gateway,
-                SettingsLevels.CURRENT,
+                Since.THIS_RELEASE,
                 tokenCounts(connections));
     }
 

@@ -24,6 +24,7 @@ import dev.usher.gateway.control.store.StoreChangeCounters;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.control.store.TolerantRowReader;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -45,7 +46,9 @@ import java.util.stream.Gatherers;
 class SqlReadTransaction implements ReadTransaction {
 
     private static final int IDS_PER_QUERY = 1000;
-    private static final long ACTIVE_GATEWAY_MILLIS = 5_000;
+
+    /// How long after its last heartbeat a gateway counts as active. Every release sends one each 2 s.
+    static final long ACTIVE_GATEWAY_MILLIS = 5_000;
 
     /// How long after its last heartbeat sidecars still get a gateway's address: it may be restarting, or being
     /// repaired.
@@ -263,20 +266,10 @@ class SqlReadTransaction implements ReadTransaction {
                 .collect(Collectors.toMap(row -> new DirectorName(row.getKey()), Map.Entry::getValue));
     }
 
-    /// Whether another gateway process has stored a drain or undrain of the Director that was given after
-    /// `epochMillis`. Some released gateways do not write the table `drain_command`, so the method also looks at
-    /// the entries of the activity log that are newer than the Director's row in that table.
     @Override
     public final boolean hasDrainCommandAfter(DirectorName director, long epochMillis, String process) {
-        var recorded = "select given from drain_command where director = ? and given > ? and process <> ?";
-        var logged = """
-                select id from activity where object = ? and created > ?
-                and action || '' in ('DrainedDirector', 'UndrainedDirector')
-                and id > coalesce((select activity from drain_command where director = ?), 0) limit 1""";
-        return sql.findFirst(recorded, _ -> true, director, epochMillis, process)
-                        .isPresent()
-                || sql.findFirst(logged, _ -> true, director, epochMillis, director)
-                        .isPresent();
+        var query = "select given from drain_command where director = ? and given > ? and process <> ?";
+        return sql.findFirst(query, _ -> true, director, epochMillis, process).isPresent();
     }
 
     @Override
@@ -382,11 +375,11 @@ class SqlReadTransaction implements ReadTransaction {
         record Heartbeat(RunningGateway gateway, long ageMillis) {}
         var now = sql.database().currentMillisSql();
         var heartbeats = sql.list(
-                "select name, settings_level, " + now + " - seen as age from gateway where seen > " + now + " - ?",
+                "select name, settings_level, " + now + " - seen as age from gateway where seen > " + now + " - ? and settings_level >= ?",
                 row -> new Heartbeat(
-                        RunningGateway.of(GatewayInstance.parse(row.text("name")), row.intNumber("settings_level")),
+                        new RunningGateway(GatewayInstance.parse(row.text("name")).name(), row.intNumber("settings_level")),
                         row.number("age")),
-                RUNNING_GATEWAY_MILLIS);
+                RUNNING_GATEWAY_MILLIS, Since.PREVIOUS_RELEASE);
         var newest = heartbeats.stream()
                 .collect(Collectors.toMap(each -> each.gateway.name(), Heartbeat::ageMillis, Math::min));
         return heartbeats.stream()

@@ -13,6 +13,7 @@ import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.SocketTimeoutException;
@@ -71,6 +72,10 @@ public final class SqlStore implements Store {
     /// Problems logged during the current outage. Confined to the polling thread.
     private final Set<String> loggedProblems = new HashSet<>();
 
+    /// Completes when a poll has joined the store or found it unreachable, and then has an empty text. If the gateway
+    /// must not join, it has the reason.
+    private final CompletableFuture<String> opened = new CompletableFuture<>();
+
     private volatile Availability availability;
     private volatile @Nullable Long restoredEpochMillis;
     private final AtomicBoolean extraPollQueued = new AtomicBoolean();
@@ -90,6 +95,9 @@ public final class SqlStore implements Store {
 
     /// Opens the database; creates a missing SQLite file. Does not throw if the database is unreachable: it
     /// keeps trying, and [#availability] shows the problem.
+    ///
+    /// @throws UncheckedIOException if a gateway older than the previous release runs on the store, which takes up to
+    ///     5 s to find out. A database that answers only later counts as unreachable while such a gateway runs.
     public static SqlStore open(DatabaseLocation location, Ticker ticker) {
         return open(location, 0, ticker);
     }
@@ -122,7 +130,12 @@ public final class SqlStore implements Store {
 
     static SqlStore open(SqlDatabase database, Ticker ticker, SqlStatementRunner.StatementObserver observer) {
         var store = new SqlStore(database, ticker, observer);
-        CompletableFuture.runAsync(store::pollAndReschedule, store.pollThread).join();
+        store.pollThread.execute(store::pollAndReschedule);
+        var refusal = store.opened.join();
+        if (!refusal.isEmpty()) {
+            store.close();
+            throw new UncheckedIOException(refusal, new IOException(refusal));
+        }
         return store;
     }
 
@@ -297,7 +310,7 @@ public final class SqlStore implements Store {
 
     private void pollAndReschedule() {
         if (!closed) {
-            timers.after(poll() ? POLL_INTERVAL : backoff.next(), this::pollAndReschedule);
+            timers.after(poll() || !opened.isDone() ? POLL_INTERVAL : backoff.next(), this::pollAndReschedule);
         }
     }
 
@@ -333,6 +346,7 @@ public final class SqlStore implements Store {
             if (notifier.onPolled(counters, ownChanges)) {
                 restoredEpochMillis = ticker.epochMillis();
             }
+            opened.complete("");
             return true;
         } catch (SQLException | IOException problem) {
             return pollFailed(problem);
@@ -374,8 +388,22 @@ public final class SqlStore implements Store {
 
     private boolean pollFailed(Throwable problem) {
         pollConnection.disconnect();
-        updateAvailability(
-                false, availability.lastSuccessNanos(), database.name() + ": " + DatabaseErrorText.of(problem));
+        var text = database.name() + ": " + DatabaseErrorText.of(problem);
+        switch (problem) {
+            case UnsupportedGatewayCheck.Undecided _ when !opened.isDone() -> {
+                if (loggedProblems.add(text)) {
+                    LOG.log(Level.INFO, "store: {0}", text);
+                }
+            }
+            case UnsupportedGatewayCheck.Refusal _ when !opened.isDone() -> {
+                closed = true;
+                opened.complete("store: " + database.name() + ": " + problem.getMessage());
+            }
+            default -> {
+                updateAvailability(false, availability.lastSuccessNanos(), text);
+                opened.complete("");
+            }
+        }
         return false;
     }
 

@@ -15,9 +15,6 @@ final class SqliteLibraryLoader {
 
     private static final String FOLDER_PROPERTY = "org.sqlite.tmpdir";
 
-    /// The glob for the library files that starts of earlier versions left behind.
-    private static final String LEFTOVER_FILES = "sqlite-*sqlitejdbc*";
-
     /// The free disk space that unpacking needs. The library takes a little more than 1 MiB.
     private static final long NEEDED_MIB = 2;
 
@@ -38,10 +35,9 @@ final class SqliteLibraryLoader {
             throw new IOException("SQLite's native library: " + describe(problem, folder), problem);
         } finally {
             System.clearProperty(FOLDER_PROPERTY);
-            remove(unpacked, "*");
+            removeFiles(unpacked);
             Files.deleteIfExists(unpacked);
         }
-        remove(folder, LEFTOVER_FILES);
     }
 
     /// Returns why the library could not be loaded, and names a full disk if that is the likely cause. The driver
@@ -52,8 +48,8 @@ final class SqliteLibraryLoader {
                 : DatabaseErrorText.of(problem);
     }
 
-    private static void remove(Path folder, String pattern) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
+    private static void removeFiles(Path folder) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (var file : files) {
                 Files.deleteIfExists(file);
             }

@@ -28,7 +28,6 @@ public record BalancingSettings(
     public static final Section<BalancingSettings> KEYS = Section.of(
                     BalancingSettings.class,
                     Keys.choice("policy", BalancingPolicy.LEAST_REQUESTS)
-                            .tagged(new Since(1, Map.of("weighted", 2, "consistent_hash", 2)))
                             .doc("least_requests (of two random Directors the one with fewer requests in flight for its"
                                     + " weight), weighted (in turn, by weight), round_robin (in turn; weights other than 0"
                                     + " count the same) or consistent_hash."),
@@ -37,7 +36,6 @@ public record BalancingSettings(
                                     "source, token, header:NAME, trace_id, resource or resource:NAME[,NAME]",
                                     HashSource::parse)
                             .orElse(HashSource.SOURCE)
-                            .tagged(Since.level(2))
                             .doc("What `consistent_hash` hashes. If a request lacks that token or header, its source"
                                     + " address is used. With `trace_id`, OTLP trace exports are"
                                     + " [split by trace](../traffic/tail-sampling.md). With `resource`, OTLP exports of logs,"
@@ -45,45 +43,36 @@ public record BalancingSettings(
                                     + " all of them. With either, all other traffic is balanced by `least_requests`."),
                     Keys.integer("hash_load_limit", 150, 0, 1_000)
                             .in("hashLoadLimitPercent")
-                            .tagged(Since.level(2))
                             .doc("For consistent_hash: a Director with this percentage of its fair share of the"
                                     + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for"
                                     + " never."),
                     Keys.duration("drain_linger", "35s", "0s", "1h")
-                            .tagged(Since.level(5))
                             .doc(
                                     "With `hash_on: trace_id` or `resource`, a drain lasts until the Director has had its last part for this"
                                             + " long, but not beyond its deadline. It should exceed the time for which a Director holds data, such as a sampler's `decision_wait`."),
                     Keys.duration("slow_start", "0s", "0s", "1h")
-                            .tagged(Since.level(2))
                             .doc("The weight of a Director that returns or joins rises from a tenth to all of it in"
                                     + " this time."),
                     Keys.bool("prefer_local_zone", false)
                             .in("prefersLocalZone")
-                            .tagged(Since.level(2))
                             .doc("Each gateway uses only the Directors of its own gateway.zone, while enough of"
                                     + " them are available."),
                     Keys.integer("local_zone_min_percent", 50, 1, 100)
-                            .tagged(Since.level(2))
                             .doc("With `prefer_local_zone`, the percentage of the zone's weight that must be available."
                                     + " With less, the gateway uses the Directors of all zones."),
                     Keys.integer("panic_threshold", 50, 0, 100)
                             .in("panicThresholdPercent")
-                            .tagged(Since.level(3))
                             .doc("Slow Directors get traffic too while less than this percentage of those that"
                                     + " answer is well; with 0 only while none is well."),
                     Keys.bool("fair_share", false)
-                            .tagged(Since.level(9))
                             .doc("While the Directors are full, the tenants that send the most bytes are told to wait,"
                                     + " so that the other tenants are served. See"
                                     + " [Fair shares](../traffic/rate-limits.md#fair-shares)."),
                     Keys.section("circuit_breaker", CircuitBreaker.KEYS)
                             .orElse(CircuitBreaker.KEYS.defaults())
-                            .tagged(Since.level(2))
                             .doc("When a gateway stops sending new exchanges to one service of a Director."),
                     Keys.section("rebalance", RebalanceSettings.KEYS)
                             .orElse(RebalanceSettings.DEFAULT)
-                            .tagged(Since.level(2))
                             .doc("How WebSockets, gRPC streams and server-sent events move to a Director that"
                                     + " returns or joins."))
             .check(BalancingSettings::check);

@@ -159,7 +159,6 @@ public record ClusterAccessSettings(
                         .doc("The allow-list, which admits clients by their source address."),
                 IpRangeListReader.key("deny")
                         .removable()
-                        .tagged(Since.level(8))
                         .doc("IP addresses, ranges and CIDR blocks that are refused, whatever the allow-list and"
                                 + " the tokens say."),
                 SourceFileReader.key("deny_file", true)

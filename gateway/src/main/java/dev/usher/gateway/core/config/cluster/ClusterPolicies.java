@@ -36,7 +36,6 @@ public record ClusterPolicies(
             ClusterKeys.services(Keys.section("", ServiceSettings.KEYS))
                     .orElse(Map.of())
                     .removable()
-                    .tagged(Since.level(2))
                     .doc("How gateways speak to the services of the Directors; for services that are not listed,"
                             + " the defaults apply."),
             Keys.optionalSection("update", RollingUpdateSettings.KEYS)
@@ -44,7 +43,6 @@ public record ClusterPolicies(
                     .doc("Rolling updates, one Director at a time. They need `store` and `control`."),
             Keys.optionalSection("discover", DiscoverSettings.KEYS)
                     .removable()
-                    .tagged(Since.level(4))
                     .doc("For a pool, in place of `directors`: finds them in DNS."
                             + " [docs/traffic/discovery.md](../traffic/discovery.md) explains it."));
 

@@ -47,7 +47,6 @@ public record ClusterSettings(
 
     private static final Key<ManagementMode> TYPE = Keys.choice("type", ManagementMode.SELF_MANAGED)
             .orElse("", values -> PoolKeys.impliedType(values.source()))
-            .tagged(new Since(Since.FIRST_RELEASE, Map.of("pool", 4)))
             .doc("Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none; it is"
                     + " the default if a Director is written as `host:port`.");
     private static final Key<Integer> PORT = ClusterKeys.coordinationPort()

@@ -54,11 +54,9 @@ public record DirectorSettings(
             ADDRESS,
             PORT,
             Keys.integer("weight", DEFAULT_WEIGHT, 0, 1000)
-                    .tagged(Since.level(2))
                     .doc("Its share of the traffic. With 0 it gets only what no other Director can take."),
             ClusterKeys.orEmpty(Keys.value("zone", NameSyntax.EXPECTED, NameSyntax::parse))
                     .removable()
-                    .tagged(Since.level(2))
                     .doc("The zone in which the Director runs, for `prefer_local_zone`."),
             ClusterKeys.services(Keys.integer("", 1, 65_535).required())
                     .doc("Its data ports, by names that you choose. Must include those that listeners and health"
@@ -68,7 +66,6 @@ public record DirectorSettings(
                             "text of at most 1024 characters, without control characters",
                             DirectorSettings::parseDescription))
                     .removable()
-                    .tagged(Since.level(4))
                     .doc("Free text for operators, such as where the machine stands."));
 
     /// The keys of a Director in no cluster. Their values are its defaults when it joins one.

@@ -40,7 +40,6 @@ public record HealthSettings(
     static final Section<HealthSettings> KEYS = Section.of(
             HealthSettings.class,
             Keys.choice("check", CheckKind.HTTP)
-                    .tagged(new Since(Since.FIRST_RELEASE, Map.of("none", 5)))
                     .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
                             + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
                             + " return `SERVING`. With `none`, only failures of traffic take a Director out, and"
@@ -50,7 +49,6 @@ public record HealthSettings(
                     .doc(
                             "The service whose port is checked. In a pool without `http`, the default is the first by name."),
             Keys.integer("port", 1, 65_535)
-                    .tagged(Since.level(7))
                     .doc("The port that is checked at each Director, in place of that of `service`. Such a check has"
                             + " no TLS and none of a service's headers."),
             Keys.freeText("path", SettingSyntax.PATH_EXPECTED, SettingSyntax::parsePath)
@@ -60,7 +58,6 @@ public record HealthSettings(
                     .doc("The time from the start of one check to the start of the next."),
             Keys.duration("timeout", "400ms", "10ms", "5m").doc("How long one check may take."),
             Keys.duration("silence_timeout", "10s", "10ms", "5m")
-                    .tagged(Since.level(3))
                     .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
                             + " for `timeout`, is unhealthy. A single connection whose packets stay unacknowledged"
                             + " for longer is given up."),

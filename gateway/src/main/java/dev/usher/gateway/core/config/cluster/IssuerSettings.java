@@ -36,9 +36,6 @@ public record IssuerSettings(
         @Nullable String ca,
         @Nullable Path credentialFile,
         @Nullable IssuerProxy proxy) {
-    /// The lowest settings level of a gateway that can read issuers from the store.
-    public static final int FIRST_LEVEL = 6;
-
     private static final int COUNT_MAX = 32;
     private static final int SUBJECTS_MAX = 1000;
     private static final String URL_EXPECTED = "an https:// URL; http:// only on loopback";
@@ -105,7 +102,6 @@ public record IssuerSettings(
                                     "PEM. The authorities to verify the keys' server with, in place of those that Java trusts."),
                     CREDENTIAL_FILE,
                     IssuerProxy.KEY
-                            .tagged(Since.level(7))
                             .doc("The proxy through which the gateway fetches keys from an `https://` URL, as"
                                     + " `http://[USER:PASSWORD@]HOST:PORT`. User and password appear as `(not shown)`,"
                                     + " which in a change keeps the stored ones."))
@@ -220,8 +216,7 @@ public record IssuerSettings(
                         AttributeSource.Claim.PATH_EXPECTED,
                         AttributeSource.Claim::new,
                         AttributeSource.Claim::path)
-                .orElse(new AttributeSource.Claim(usual))
-                .tagged(Since.level(7));
+                .orElse(new AttributeSource.Claim(usual));
     }
 
     private static Key<List<IssuerSettings>> list(Section<IssuerSettings> item) {
@@ -229,7 +224,6 @@ public record IssuerSettings(
                 .check(IssuerSettings::checkList)
                 .itemsNamedBy("name")
                 .removable()
-                .tagged(Since.level(FIRST_LEVEL))
                 .doc("Issuers whose [JWTs](../traffic/access.md#jwts-in-place-of-a-shared-secret) count as tokens."
                         + " The first entry that fits a token's issuer, audience and subject applies.");
     }

@@ -19,7 +19,6 @@ public record RebalanceSettings(
             Keys.duration("grace", "30s", "1s", "1d")
                     .doc("Younger gRPC streams and event streams are left to end by themselves."),
             Keys.bool("close_tcp", false)
-                    .tagged(Since.level(4))
                     .doc(
                             "Whether TCP connections without framing are closed, so that their senders connect to another"
                                     + " Director: at this pace if they are older than `grace`, and when their Director is drained."));

@@ -71,7 +71,6 @@ public record RollingUpdateSettings(
                                     "a time zone such as UTC or Europe/Berlin",
                                     RollingUpdateSettings::parseTimeZone)
                             .orElse(ZoneId.of("UTC"))
-                            .tagged(Since.level(2))
                             .doc("The time zone of `cron`. A fixed time fires once, even if summer time skips or"
                                     + " repeats it. If the minute or the hour begins with `*`, `cron` fires whenever"
                                     + " the clock matches."),
@@ -100,10 +99,10 @@ public record RollingUpdateSettings(
         return schedule == null ? Optional.empty() : schedule.nextAfter(moment, timeZone);
     }
 
-    /// Returns each setting's value by its key. Gateways of all versions compare the text of this map, so a key
-    /// beyond settings level 2 is in it only where it differs from its default.
+    /// Returns each setting's value by its key. Rollouts store the text of this map and compare it, so a new key must
+    /// be in it only where it differs from its default, also once the key has lost its [Since].
     public Map<String, @Nullable Object> values() {
-        return Since.withoutNewDefaults(KEYS, SettingsWriter.IN_FORCE.write(KEYS, this), 2);
+        return Since.stored(KEYS, this);
     }
 
     private static ZoneId parseTimeZone(String text) {

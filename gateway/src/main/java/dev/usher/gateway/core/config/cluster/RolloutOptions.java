@@ -26,10 +26,8 @@ public record RolloutOptions(
                     .doc("How long an updated Director must be healthy before the next one is updated; it is"
                             + " always given 2 s, so that all gateways use it again."),
             Keys.integer("canary", 0, 0, CANARY_MAX)
-                    .tagged(Since.level(2))
                     .doc("The rollout pauses after this many Directors until it is resumed; 0 for no pause."),
             Keys.bool("allow_version_skip", false)
-                    .tagged(Since.level(2))
                     .doc("Allows versions that are further apart than adjacent minor versions."));
 
     public static final RolloutOptions DEFAULTS = KEYS.defaults();

@@ -87,13 +87,11 @@ public record ServiceSettings(
     private static final Key<HeaderSettings> HEADERS = Keys.section("headers", HeaderSettings.KEYS)
             .orElse(HeaderSettings.NONE)
             .map(given -> given, held -> held.equals(HeaderSettings.NONE) ? null : held)
-            .tagged(Since.level(4))
             .doc("Request headers that the gateway sets or removes; [docs/traffic/identity.md](../traffic/identity.md)"
                     + " explains them.");
 
     private static final Key<PathPrefix> PATH_PREFIX = new Key<PathPrefix>(
                     "path_prefix", Keys.text(PathPrefix.EXPECTED), ServiceSettings::readPrefix)
-            .tagged(Since.level(5))
             .doc("Is put before the path of each request, except that of a gRPC call. A segment such as `{tenant}`"
                     + " stands for that attribute of the request's token. A Director's URL with a path sets it too.");
 
@@ -101,20 +99,17 @@ public record ServiceSettings(
             .orElse(new DirectorHost.OfSender())
             .map(given -> given, held -> held instanceof DirectorHost.OfSender ? null : held)
             .defaultNote("`director` if a Director's URL has a path, else `sender`")
-            .tagged(Since.level(5))
             .doc("The `Host` that Directors get: the `sender`'s, each `director`'s own name, or a fixed name, which is"
                     + " then also the default of `tls.server_name`.");
 
     private static final Key<TraceSettings> TRACES = Keys.section("traces", TraceSettings.KEYS)
             .orElse(TraceSettings.DEFAULT)
             .map(given -> given, held -> held.equals(TraceSettings.DEFAULT) ? null : held)
-            .tagged(Since.level(5))
             .doc(
                     "With `hash_on: trace_id` or `resource`, the limits of the OTLP exports that are split, of any signal, and of their parts.");
 
     private static final Key<Compression> COMPRESSION = Keys.choice("compression", Compression.NONE)
             .map(given -> given, held -> held == Compression.NONE ? null : held)
-            .tagged(Since.level(6))
             .doc("Compresses the exports of listeners with `director_protocol: otlp_http`. Requests of senders keep"
                     + " their own encoding.");
 

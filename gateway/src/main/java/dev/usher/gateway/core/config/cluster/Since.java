@@ -10,14 +10,19 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Tags a key with the level of settings that a gateway needs to read it. A key without it has the level of its
-/// section, and at the top level 1. A level that was released never changes.
+/// Tags a key that is new in this release with the level of settings that a gateway needs to read it. A key without
+/// the tag has the level of its section, and at the top [#PREVIOUS_RELEASE].
+///
+/// Each release has the next level, also if it adds no setting, so that the level in a heartbeat tells the release.
 ///
 /// @param choices the values of a choice that have a higher level than their key
 public record Since(int level, Map<String, Integer> choices) {
 
-    public static final int FIRST_RELEASE = 1;
-    public static final int SECOND_RELEASE = 2;
+    /// The level of the previous release, which reads every key without a tag. No older gateway may share the store.
+    public static final int PREVIOUS_RELEASE = 9;
+
+    /// The level of this release, which its gateways announce with their heartbeats.
+    public static final int THIS_RELEASE = PREVIOUS_RELEASE + 1;
 
     static Since level(int level) {
         return new Since(level, Map.of());
@@ -28,14 +33,14 @@ public record Since(int level, Map<String, Integer> choices) {
     }
 
     /// Returns the values of a settings record by key, as the store keeps them: without the keys newer than the
-    /// first release that have their defaults.
+    /// previous release that have their defaults.
     public static <R> Map<String, @Nullable Object> stored(Section<R> section, R value) {
-        return withoutNewDefaults(section, SettingsWriter.IN_FORCE.write(section, value), FIRST_RELEASE);
+        return withoutNewDefaults(section, SettingsWriter.IN_FORCE.write(section, value), PREVIOUS_RELEASE);
     }
 
     /// Returns the written `values` of a section without those keys beyond settings level `level` that have
     /// their defaults. A gateway of that level can then read them, unless a newer setting is in use.
-    public static Map<String, @Nullable Object> withoutNewDefaults(Section<?> section, Map<?, ?> values, int level) {
+    private static Map<String, @Nullable Object> withoutNewDefaults(Section<?> section, Map<?, ?> values, int level) {
         var kept = new LinkedHashMap<String, @Nullable Object>();
         values.forEach((name, value) -> kept.put(name.toString(), value));
         for (var key : section.keys()) {

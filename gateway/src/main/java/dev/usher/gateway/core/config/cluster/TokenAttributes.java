@@ -9,9 +9,6 @@ import java.util.regex.Pattern;
 
 /// The key `attributes` of an access token: named texts that a service can send to Directors as headers.
 public final class TokenAttributes {
-    /// The settings level that a gateway needs to read the attributes of tokens from the store.
-    public static final int LEVEL = 4;
-
     private static final int COUNT_MAX = 16;
     public static final String VALUE_EXPECTED = "1 to 256 printable ASCII characters, on one line";
     private static final Pattern VALUE = Pattern.compile("[ -~]{1,256}");

@@ -273,7 +273,7 @@ abstract class AnyStoreIT extends AnyStoreCopyIT {
     }
 
     @Test
-    void drainCommandsOfOtherProcessesAndOfReleasedGatewaysAreFoundByTheirTime() throws Exception {
+    void drainCommandsOfOtherProcessesAreFoundByTheirTime() throws Exception {
         var name = new DirectorName("a");
         var entry = new ActivityLogEntry("a@b", "", "Director", "a", "DrainedDirector", "");
         change(changes -> {
@@ -281,13 +281,9 @@ abstract class AnyStoreIT extends AnyStoreCopyIT {
             changes.logActivity(entry);
             changes.recordDrainCommand(name, 100, "one");
 
-            assertThat(changes.drain(name).orElseThrow().createdEpochMillis()).isEqualTo(100);
             assertThat(changes.hasDrainCommandAfter(name, 99, "other")).isTrue();
             assertThat(changes.hasDrainCommandAfter(name, 99, "one")).isFalse();
             assertThat(changes.hasDrainCommandAfter(name, 100, "other")).isFalse();
-
-            changes.logActivity(entry);
-            assertThat(changes.hasDrainCommandAfter(name, 100, "one")).isTrue();
 
             changes.removeDirector(name);
             assertThat(changes.drainCommandTimes()).isEmpty();

@@ -18,12 +18,6 @@ class RebalanceSettingsTest {
     }
 
     @Test
-    void defaultsAreNotStoredSoThatOlderGatewaysCanReadTheCluster() {
-        assertThat(SampleSettings.stored(parse("{}")).getJsonObject("balancing").getMap())
-                .containsOnlyKeys("policy");
-    }
-
-    @Test
     void thePaceCannotBeZero() {
         assertThatThrownBy(() -> parse("{\"percent_per_second\": 0}")).hasMessageContaining("1..100");
     }
