@@ -59,60 +59,6 @@ class PoolWizardIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    @Tag("soak")
-    void itLeavesFairSharesOutWhileAnOlderGatewayRuns(@TempDir Path data, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        int databasePort = FreePorts.reserveConsecutive(1);
-        var key = Files.writeString(folder.resolve("store.key"), "0123456789abcdef".repeat(4));
-        var store = "url: 'postgresql://usher:change-me@127.0.0.1:%d/postgres', secret_key: '${file:%s}'"
-                .formatted(databasePort, key);
-        var file = Files.writeString(folder.resolve("older.yaml"), """
-                version: 1
-                gateway: {name: older, data_dir: "%s"}
-                store: {%s}
-                admin: {address: "127.0.0.1:%d"}
-                listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster_of: token, service: http}}]
-                """.formatted(
-                        folder, store, FreePorts.reserveConsecutive(1), FreePorts.reserveConsecutive(1)));
-        var release = buildReleaseWithoutFairShares();
-        var arguments = List.of(
-                "@" + release.resolve("bin/jvm.options"),
-                "-jar",
-                release.resolve("target/usher.jar").toString(),
-                "gateway",
-                file.toString());
-        try (var _ = new ShellPostgresql(data, databasePort);
-                var own = new ConsoleGateway("edge-1", store, "");
-                var older = new ChildJvm(folder.resolve("older.log"), arguments)) {
-            own.api().await("/gateways", list -> !older.alive() || list.encode().contains("\"older\""));
-            assertThat(older.alive()).withFailMessage(older::output).isTrue();
-            var form = new FormPage(open(login(own, ConsoleUser.ADMIN), "/clusters/new"));
-
-            form.fill("Cluster name", "mixed", "Addresses", "127.0.0.1:" + FreePorts.reserveConsecutive(1));
-            finish(form);
-
-            form.assertShows("mixed is created");
-            assertThat(own.api()
-                            .get("/clusters/mixed")
-                            .getJsonObject("balancing")
-                            .getBoolean("fair_share"))
-                    .isFalse();
-            form.page().close();
-        }
-    }
-
-    /// Returns the folder `gateway` of release 0.6.0.
-    private static Path buildReleaseWithoutFairShares() throws IOException, InterruptedException {
-        var script = ChildJvm.projectFile("gateway", "src/test/releases/build");
-        var builder = new ProcessBuilder(script.toString(), "06ebf357").redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        var build = builder.start();
-        var output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(build.waitFor()).as(output).isZero();
-        return Path.of(output.strip().lines().toList().getLast(), "gateway");
-    }
-
     private static void finish(FormPage form) {
         form.click("Next");
         assertThat(form.field("Check")).isVisible();

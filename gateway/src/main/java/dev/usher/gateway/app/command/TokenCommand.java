@@ -31,7 +31,6 @@ import picocli.CommandLine.TypeConversionException;
         },
         subcommands = {
             TokenCommand.Generate.class,
-            AccessTokenCommands.Create.class,
             AccessTokenCommands.ListAll.class,
             AccessTokenCommands.Revoke.class
         })

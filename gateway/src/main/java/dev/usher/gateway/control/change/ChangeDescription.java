@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds the activity log's text for one change: which values changed, from what to what. Callers never pass
 /// secrets. *Confined to one thread.*
 ///
-/// The text is never cut here, but tables and released gateways show only its start. So the fields that open or
+/// The text is never cut here, but tables show only its start. So the fields that open or
 /// close access come first. A long list shows only the items that match the most in its place, and its other
 /// items at the end of the text.
 public final class ChangeDescription {

@@ -93,7 +93,7 @@ final class LockoutQuestions {
             if (!other.running) {
                 answers.unanswered().putIfAbsent(name, "has died, or cannot reach the store");
             } else if (other.answers.isEmpty()) {
-                answers.unanswered().putIfAbsent(name, "is starting, or of an older release");
+                answers.unanswered().putIfAbsent(name, "is starting");
             } else {
                 switch (new JsonObject(other.answers).getValue(id)) {
                     case null -> answers.unanswered().put(name, LATE);

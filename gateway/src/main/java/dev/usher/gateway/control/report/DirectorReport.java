@@ -34,8 +34,7 @@ record DirectorReport(
         }
     }
 
-    /// The health and the traffic counts of one Director at one process; see [DirectorStatus]. The report of a
-    /// release before 0.7.0 has neither `messages` nor `carriers`.
+    /// The health and the traffic counts of one Director at one process; see [DirectorStatus].
     record Figures(
             boolean eligible,
             String health,
@@ -44,8 +43,8 @@ record DirectorReport(
             long failures,
             long faults,
             Map<ServiceName, AnswerCounts> answers,
-            @Nullable Long messages,
-            @Nullable Long carriers) {
+            long messages,
+            long carriers) {
 
         static Figures of(Eligibility eligibility, DirectorStatus status) {
             return new Figures(

@@ -59,8 +59,8 @@ public final class DirectorTotals {
         return reporter;
     }
 
-    /// Starts to exchange reports every second. The first report is made at once, as a gateway without one is
-    /// taken for an older release.
+    /// Starts to exchange reports every second. The first report is made at once, as the others cannot count
+    /// a gateway without one.
     public Timers.ScheduledTask start(Timers timers) {
         exchange();
         return timers.every(INTERVAL, this::exchange);

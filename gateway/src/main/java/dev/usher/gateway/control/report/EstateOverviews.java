@@ -104,7 +104,7 @@ public record EstateOverviews(
         expected.keySet().removeIf(gateway -> reporting.contains(gateway.name()));
         expected.forEach((gateway, running) -> stale.put(
                 gateway.name(),
-                running ? "is starting, or of an older release" : "has died, or cannot reach the store"));
+                running ? "is starting" : "has died, or cannot reach the store"));
     }
 
     boolean isRunning(GatewayInstance gateway) {

@@ -96,7 +96,7 @@ final class MapFolding {
                         .toList(),
                 clusters.rest,
                 links(),
-                List.copyOf(sum.gatewaysWithoutLinks),
+                List.of(),
                 coverage);
     }
 

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The part of its overview that one process stores for the [TrafficMap]. Releases up to 0.6.0 neither write
-/// nor read this part. Kinds and units are text, since a later release may have more values. *Immutable.*
+/// The part of its overview that one process stores for the [TrafficMap]. Kinds and units are text, since a
+/// later release may have more values. *Immutable.*
 ///
 /// @param downDirectors the Directors that this process has taken out of rotation, because of failed health
 ///     checks or failed traffic

@@ -34,7 +34,6 @@ final class MapSum {
     final Map<ListenerName, Place> listeners = new TreeMap<>();
     final Map<ClusterName, Place> clusters = new TreeMap<>();
     final List<LinkOf> links = new ArrayList<>();
-    final Set<String> gatewaysWithoutLinks = new TreeSet<>();
     final MapStates states;
 
     private final TrafficMap.Inventory inventory;
@@ -76,10 +75,8 @@ final class MapSum {
             }
             findings.addAll(verdict.findings());
             var part = parts.get(process);
-            addTotals(verdict, part == null);
-            if (part == null) {
-                gatewaysWithoutLinks.add(process.name());
-            } else {
+            addTotals(verdict);
+            if (part != null) {
                 part.listeners().forEach(this::add);
                 down.addAll(part.downDirectors());
             }
@@ -92,29 +89,11 @@ final class MapSum {
     }
 
     /// Adds what comes in at each listener of one process to the sums of that listener.
-    ///
-    /// @param withoutLinks whether the process has stored no [MapPart], so that its totals must also give the
-    ///     load and the branches
-    private void addTotals(VerdictPart verdict, boolean withoutLinks) {
+    private void addTotals(VerdictPart verdict) {
         for (var each : verdict.listeners()) {
-            var flow = OverviewParts.flow(each.perSecond());
-            var in = MapRate.of(each.unit(), flow.in());
             var place = listener(each.name());
-            place.perSecond = place.perSecond.plus(in);
-            if (withoutLinks) {
-                place.load += in.load();
-                Stream.of(
-                                total("lost", each.unit(), flow.lost().count(), 0),
-                                total("refused", each.unit(), flow.refused().count(), 0),
-                                total("spooled", each.unit(), 0, each.spooled()))
-                        .filter(branch -> branch.perSecond() > 0 || branch.amount() > 0)
-                        .forEach(branch -> place.branches.add(new BranchOf(each.name(), branch)));
-            }
+            place.perSecond = place.perSecond.plus(MapRate.of(each.unit(), OverviewParts.flow(each.perSecond()).in()));
         }
-    }
-
-    private static MapPart.Branch total(String kind, String unit, double perSecond, long amount) {
-        return new MapPart.Branch(kind, null, unit, perSecond, amount, 0, Map.of());
     }
 
     private void add(MapPart.Listener part) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// The other processes' reports about Directors, as a transaction has read them. *Immutable.*
 ///
-/// @param unreported the gateways that may have traffic, but are of an older release or send no heartbeats
+/// @param unreported the gateways that may have traffic, but have stored no report yet or send no heartbeats
 record StoredDirectorReports(List<Received> reports, List<String> unreported, long readNanos) {
     static final String PART = "directors";
 

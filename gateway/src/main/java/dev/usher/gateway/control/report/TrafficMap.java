@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// and clusters are ranked, and those beyond a limit are folded into one node of each kind, so the map's size
 /// does not depend on the size of the installation. *Immutable.*
 ///
-/// @param gatewaysWithoutLinks the gateways that report only the totals of their listeners, as older releases
-///     do
+/// @param gatewaysWithoutLinks always empty; the console of 0.7.0, which may share an address with this gateway, fails
+///     without it
 public record TrafficMap(
         List<Listener> listeners,
         Rest otherListeners,
@@ -58,7 +58,7 @@ public record TrafficMap(
     ///
     /// @param senders the number of addresses that have sent in the last minute; an address that uses two
     ///     gateways counts twice
-    /// @param senderKind `devices` or `agents`; null if only gateways that report no links have the listener
+    /// @param senderKind `devices` or `agents`; null if no gateway has stored a [MapPart] with the listener
     record Listener(
             ListenerName name,
             String severity,

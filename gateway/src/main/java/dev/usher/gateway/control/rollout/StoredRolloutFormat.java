@@ -165,7 +165,7 @@ final class StoredRolloutFormat {
                 json.getString("to"),
                 json.getBoolean("rollback"));
         var unconfirmed = json.getJsonArray("unconfirmed_gateways");
-        // Releases up to 0.4.0 drop the keys of the checks; the step then requires no port.
+        // What releases up to 0.4.0 have stored lacks the keys of the checks; the step then requires no port.
         var services = texts(json.getJsonArray("services", JsonArray.of())).stream()
                 .map(ServiceName::new)
                 .toList();

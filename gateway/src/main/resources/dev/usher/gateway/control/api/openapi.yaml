@@ -2571,7 +2571,7 @@ components:
       description: A Director at all gateways, whereas `state` and `in_flight` are those of the process that answers. Present with `gateways=all`, and when one drained Director is asked for.
       properties:
         in_flight_total: {type: integer, description: "At all gateways that report, and at the processes that they replace. One that has not applied the drain yet counts as at least 1."}
-        unreported_gateways: {type: array, items: {type: string}, description: "Those that are not in the total: of an older release, dead, or cut from the store"}
+        unreported_gateways: {type: array, items: {type: string}, description: "Those that are not in the total: starting, dead, or cut from the store"}
         shared_store: {type: boolean, description: Whether other gateways can use the store}
         store_unavailable: {type: boolean, description: Whether the reports of other gateways could not be read}
         gateways: {type: array, items: {$ref: "#/components/schemas/DirectorAtGateway"}, description: "Those that report, this one first"}
@@ -2587,7 +2587,7 @@ components:
         director:
           type: [object, "null"]
           description: Counted since the start of the process. Other gateways report this for an hour after a drain or undrain in the cluster, if they have the Director.
-          required: [eligible, health, reason, requests, failures, faults, answers]
+          required: [eligible, health, reason, requests, failures, faults, messages, carriers, answers]
           properties:
             eligible: {type: boolean, description: "Whether it is neither drained, disabled nor withdrawn by its sidecar"}
             health: {type: string, description: "healthy, slow, unhealthy, ejected or unknown"}
@@ -2595,8 +2595,8 @@ components:
             requests: {type: integer}
             failures: {type: integer}
             faults: {type: integer, description: The failures that count against the Director}
-            messages: {type: [integer, "null"], description: "Syslog messages and datagrams that were written to the Director for the first time; null from a gateway before 0.7.0"}
-            carriers: {type: [integer, "null"], description: "How many of `requests` were connections, sessions and exports that carried those messages; null from a gateway before 0.7.0"}
+            messages: {type: integer, description: "Syslog messages and datagrams that were written to the Director for the first time"}
+            carriers: {type: integer, description: "How many of `requests` were connections, sessions and exports that carried those messages"}
             answers:
               type: object
               description: For each service
@@ -2873,7 +2873,7 @@ components:
         gateways_unreachable: {type: array, items: {type: string}}
     Gateway:
       type: object
-      description: A gateway that is starting, or of a release that writes no reports, has only the required fields
+      description: A gateway that is starting has only the required fields
       required: [id, name, self, state, last_seen_at]
       properties:
         id: {type: string, description: Tells two processes with one name apart}
@@ -3045,7 +3045,7 @@ components:
         clusters: {type: array, items: {$ref: "#/components/schemas/MapCluster"}}
         other_clusters: {$ref: "#/components/schemas/MapRest"}
         links: {type: array, items: {$ref: "#/components/schemas/MapLink"}}
-        gateways_without_links: {type: array, items: {type: string}, description: "Those of 0.6.0 or older, whose traffic is known only up to their listeners"}
+        gateways_without_links: {type: array, items: {type: string}, description: "Always empty. Only the console of 0.7.0 reads it, and the next release removes it"}
         gateways: {type: array, items: {type: string}, description: "Those that have current figures, also if the map shows only one"}
         stale_gateways: {type: array, items: {type: string}}
         store_unavailable: {type: boolean, description: "Then only this gateway is included"}
@@ -3056,7 +3056,7 @@ components:
         name: {type: string}
         severity: {$ref: "#/components/schemas/FindingSeverity"}
         senders: {type: integer, description: "The addresses from which it took data in the last minute, counted once at each gateway"}
-        sender_kind: {enum: [agents, devices, null], description: "Null if only gateways without links have the listener"}
+        sender_kind: {enum: [agents, devices, null], description: "Null if no gateway has reported it"}
         per_second: {$ref: "#/components/schemas/MapRate"}
         branches: {type: array, items: {$ref: "#/components/schemas/MapBranch"}}
     MapCluster:
@@ -3217,7 +3217,7 @@ components:
         oldest_arrival: {$ref: "#/components/schemas/OptionalTime"}
         seconds_to_empty: {type: [integer, "null"], description: By the last 15 s of replay; null unless the backlog shrinks}
         fault: {type: [string, "null"], description: Why its files cannot be written or read}
-        aside: {type: integer, description: "The part of messages that is set aside, which oldest_arrival and seconds_to_empty leave out; missing up to 0.4.0"}
+        aside: {type: integer, description: "The part of messages that is set aside, which oldest_arrival and seconds_to_empty leave out"}
         aside_bytes: {type: integer, description: Their part of bytes}
     GatewayListener:
       type: object
@@ -3241,7 +3241,7 @@ components:
               token_waived: {type: boolean, description: Whether its requests need no token}
         route_count: {type: integer}
         written_routes:
-          description: What senders need for the first 1000 routes of the file that can match; missing up to 0.5.0
+          description: What senders need for the first 1000 routes of the file that can match
           type: array
           items:
             type: object
@@ -3332,7 +3332,7 @@ components:
         day: {$ref: "#/components/schemas/TrafficDay"}
     TrafficDay:
       type: object
-      description: A cluster's last day. A step has the sums of the counts, and the highest latencies and gauges. Gateways of 0.6.0 or older add nothing to it
+      description: A cluster's last day. A step has the sums of the counts, and the highest latencies and gauges
       required: [step_seconds, last_step_seconds, end, total]
       properties:
         step_seconds: {type: integer}

@@ -20,7 +20,7 @@ public final class CommandTour extends CommandFixture {
             create cluster north --directors n-1,n-2,n-3 --allow 10.0.0.0/8 --require-tokens
             create device fw --type firewall --address 10.1.0.7 --cluster north
             create token branch --cluster north --source 10.0.0.0/8 --listener agents
-            token create north office
+            create token office --cluster north
             token list north
             token new --name branch
             token new --name ci --api ci@example.com
@@ -107,7 +107,7 @@ public final class CommandTour extends CommandFixture {
         devices = SampleDeviceAccounts.all();
         environment.put("EDITOR", "sed -i.orig s/firewall/switch/");
         OBJECTS.lines().forEach(line -> record(line, line, "").ok());
-        var id = new JsonObject(run("token create made old -o json").ok()).getString("id");
+        var id = new JsonObject(run("create token old --cluster made -o json").ok()).getString("id");
         record("token revoke made ID", "token revoke made " + id, "").ok();
         var importLine = "import tokens --cluster made -f -";
         record(importLine, importLine, "kept " + "5e".repeat(32) + " tenant=acme\n")

@@ -112,10 +112,7 @@ class StoreCommandsIT extends CommandFixture {
     @Test
     void createsATokenAndPrintsItsValueOnce() {
         assertThat(usher(
-                        "token",
-                        "create",
-                        "made",
-                        "branch",
+                        "create", "token", "branch", "--cluster", "made",
                         "--expires",
                         "unlimited",
                         "--listener",
@@ -126,12 +123,7 @@ class StoreCommandsIT extends CommandFixture {
                         "192.0.2.7"))
                 .isZero();
 
-        var lines = out.toString().lines().toList();
-        assertThat(TokenValue.wellFormed(lines.getFirst().replaceFirst("value +", "")))
-                .isTrue();
-        assertThat(lines.subList(2, 7))
-                .containsExactly(
-                        "name     branch", "cluster  made", "expires  never", "", "The value is shown this once.");
+        assertThat(TokenValue.wellFormed(out.toString().strip())).isTrue();
         out.getBuffer().setLength(0);
         assertThat(usher("token", "list", "made")).isZero();
         assertThat(out.toString().lines().toList().getLast())
@@ -140,7 +132,7 @@ class StoreCommandsIT extends CommandFixture {
 
     @Test
     void revokesAToken() {
-        usher("token", "create", "made", "branch", "-o", "json");
+        usher("create", "token", "branch", "--cluster", "made", "-o", "json");
         var id = new JsonObject(out.toString()).getString("id");
         out.getBuffer().setLength(0);
 
@@ -172,16 +164,16 @@ class StoreCommandsIT extends CommandFixture {
 
     @Test
     void printsWhyATokenCannotBeCreatedOrRevoked() {
-        assertThat(usher("token", "create", "eu-west", "branch")).isOne();
+        assertThat(usher("create", "token", "branch", "--cluster", "eu-west")).isOne();
         assertThat(err.toString()).endsWith("[409 declared_in_yaml]\n");
-        assertThat(usher("token", "create", "made", "branch", "--source", "nowhere", "--listener", "doors"))
+        assertThat(usher("create", "token", "branch", "--cluster", "made", "--source", "nowhere", "--listener", "doors"))
                 .isOne();
         assertThat(err.toString())
                 .contains("--source: nowhere", "--listener: doors")
                 .endsWith("[422 invalid_body]\n");
         assertThat(usher("token", "revoke", "made", "0")).isOne();
         assertThat(err.toString()).endsWith("[404 token_not_found]\n");
-        assertThat(usher("token", "create", "made")).isEqualTo(2);
+        assertThat(usher("create", "token", "branch")).isEqualTo(2);
         assertThat(usher("token", "revoke", "made", "../x")).isEqualTo(2);
     }
 

@@ -209,7 +209,6 @@ class MissingServiceIT {
                 .contains("sender_not_served", NO_HTTP);
         for (var command : List.of(
                 "create token t-1 --cluster logs",
-                "token create logs t-2",
                 "create token t-3 --cluster logs --digest sha256:" + "ef".repeat(32),
                 "import tokens --cluster logs -f " + digests,
                 "apply -f " + write("tokens: [{name: t-6, cluster: logs}]"),

@@ -65,12 +65,12 @@ class LockoutPreviewsIT {
     }
 
     @Test
-    void aGatewayOfAnOlderReleaseIsNamedAndNotAwaited() {
+    void aGatewayThatIsStartingIsNamedAndNotAwaited() {
         var preview = ask();
 
         assertThat(preview.detail()).startsWith("It is unknown");
         assertThat(preview.unansweredGateways()).containsExactly("other");
-        assertThat(preview.notes()).singleElement().asString().contains("older release");
+        assertThat(preview.notes()).singleElement().asString().contains("is starting");
     }
 
     @Test

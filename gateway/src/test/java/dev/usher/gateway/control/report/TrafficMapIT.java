@@ -133,18 +133,14 @@ class TrafficMapIT {
     }
 
     @Test
-    void aReleasedGatewayCountsUpToItsListenersAndIsNamed() throws SQLException {
-        there.listeners = List.of(new SampleFigures()
-                .fails(new Trouble(false, "acl_denied", TrafficUnit.MESSAGES, LOGS), true, 60, 3)
-                .build());
+    void anOverviewThatWasStoredWithoutAMapCountsUpToItsListeners() throws SQLException {
+        there.listeners = here.listeners;
         writer.writeIfDue().join();
         update("delete from gateway_overview where part = 'map'");
 
         var map = map(null);
 
-        assertThat(map.gatewaysWithoutLinks()).containsExactly("edge-2");
         assertThat(map.listeners().getFirst().perSecond().messages()).isEqualTo(100);
-        assertThat(map.listeners().getFirst().branches()).map(Branch::perSecond).containsExactly(20.0);
         assertThat(map.links().getFirst().perSecond().messages()).isEqualTo(50);
     }
 

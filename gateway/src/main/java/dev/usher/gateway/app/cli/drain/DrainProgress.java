@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// How far a drain is at all gateways. Gateways of release 0.5.0 and earlier answer only for themselves.
+/// How far a drain is at all gateways.
 ///
 /// @param response the API's response to a drain, or to a request for the Director
 public record DrainProgress(JsonObject response) {
 
-    private static final String TOTAL = "in_flight_total";
     private static final String ADVICE = " may still have traffic in flight:"
             + " before stopping the Director, repeat this command at each with --context or --url.";
 
@@ -26,8 +25,9 @@ public record DrainProgress(JsonObject response) {
         return "drained".equals(response.getString("state")) && inFlight() == 0;
     }
 
+    /// Returns the exchanges in flight at all gateways. The response has only this gateway's once the drain has ended.
     public int inFlight() {
-        return response.getInteger(TOTAL, response.getInteger("in_flight", 0));
+        return response.getInteger("in_flight_total", response.getInteger("in_flight", 0));
     }
 
     /// Returns the names of the reporting gateways that meet `condition`, joined by commas. The text is empty
@@ -52,7 +52,7 @@ public record DrainProgress(JsonObject response) {
 
     /// Whether all gateways that follow the drain have reported.
     public boolean coversAllGateways() {
-        return response.containsKey(TOTAL) && unreportedGateways().isEmpty() && !isStoreUnavailable();
+        return unreportedGateways().isEmpty() && !isStoreUnavailable();
     }
 
     /// Returns a sentence that says which gateways have not reported on the drain, and why. It is empty if all
@@ -64,9 +64,7 @@ public record DrainProgress(JsonObject response) {
         var names = String.join(", ", unreportedGateways());
         var reason = isStoreUnavailable()
                 ? "the store does not answer, or takes no writes"
-                : response.containsKey(TOTAL)
-                        ? "an older release, dead, or cut from the store"
-                        : "this gateway is of an older release";
+                : "starting, dead, or cut from the store";
         return "There is no report from " + (names.isEmpty() ? "other gateways" : names) + " (" + reason + ").";
     }
 

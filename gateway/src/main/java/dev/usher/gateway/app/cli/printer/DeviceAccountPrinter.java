@@ -89,10 +89,7 @@ public final class DeviceAccountPrinter {
 
     /// Returns a note for each of the most refused `senders` whose address is in `rows`, as a Device's state
     /// does not show refusals.
-    public static List<String> refusals(List<JsonObject> rows, @Nullable JsonObject senders) {
-        if (senders == null) {
-            return List.of();
-        }
+    public static List<String> refusals(List<JsonObject> rows, JsonObject senders) {
         return AdminApiClient.items(senders).stream()
                 .filter(sender -> sender.getDouble("refused") > 0)
                 .filter(sender ->

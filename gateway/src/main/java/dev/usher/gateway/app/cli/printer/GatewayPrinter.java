@@ -58,7 +58,7 @@ public final class GatewayPrinter {
             return "Stopped, or cut off from the store.";
         }
         if (!gateway.containsKey("listeners")) {
-            return "No report: the gateway is starting, or runs an older release.";
+            return "No report: the gateway is starting.";
         }
         var failed = gateway.getJsonArray("failed_checks");
         return failed.isEmpty()

@@ -23,23 +23,16 @@ public final class IncidentPrinter {
     private IncidentPrinter() {}
 
     public static JsonObject read(AdminApiClient client, String query, int limit) throws IOException {
-        try {
-            return client.getList(PATH + query, limit);
-        } catch (AdminApiException refusal) {
-            throw refusal.status() == 404
-                    ? new IOException(
-                            "the gateway is too old to keep incidents (expected: version 0.4.0 or later)", refusal)
-                    : refusal;
-        }
+        return client.getList(PATH + query, limit);
     }
 
     /// Adds a page with the summary of the last day's incidents, and at most three of them, to `overview` as
-    /// `earlier`, and returns `overview`. Nothing is added if the gateway is too old to keep incidents.
+    /// `earlier`, and returns `overview`.
     public static JsonObject withEarlier(JsonObject overview, AdminApiClient client, long nowMillis)
             throws IOException {
-        var page = client.find(PATH + "?limit=" + NAMED_MAX + "&from="
+        var page = client.get(PATH + "?limit=" + NAMED_MAX + "&from="
                 + Instant.ofEpochMilli(nowMillis).minus(EARLIER));
-        return page == null ? overview : overview.put("earlier", page);
+        return overview.put("earlier", page);
     }
 
     public static String earlierLine(JsonObject page, long nowMillis) {

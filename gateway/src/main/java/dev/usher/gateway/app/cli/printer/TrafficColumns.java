@@ -92,25 +92,15 @@ public record TrafficColumns(AdminApiClient client, ResourceKind kind) {
             var names = ResourceReader.names(batch);
             batch.forEach(object -> object.put("traffic", JsonObject.of()));
             page = read(names, allGateways);
-            AdminApiClient.objects(Objects.requireNonNullElse(page, JsonObject.of()), "items")
+            AdminApiClient.objects(page, "items")
                     .forEach(item ->
                             batch.get(names.indexOf(item.getString("name"))).put("traffic", item));
         }
         return page;
     }
 
-    /// Reads the traffic figures of the clusters or Directors with these `names`. Returns null if the gateway
-    /// is too old to report traffic.
-    private @Nullable JsonObject read(List<String> names, boolean allGateways) throws IOException {
-        try {
-            return client.find(
-                    "/" + kind + "-traffic?names=" + String.join(",", names) + (allGateways ? "&gateways=all" : ""));
-        } catch (AdminApiException refusal) {
-            // A gateway before 0.2.0 refuses the parameter `gateways`.
-            if (allGateways && refusal.status() == 400) {
-                return read(names, false);
-            }
-            throw refusal;
-        }
+    /// Reads the traffic figures of the clusters or Directors with these `names`.
+    private JsonObject read(List<String> names, boolean allGateways) throws IOException {
+        return client.get("/" + kind + "-traffic?names=" + String.join(",", names) + (allGateways ? "&gateways=all" : ""));
     }
 }

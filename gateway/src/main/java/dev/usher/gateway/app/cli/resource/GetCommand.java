@@ -189,7 +189,7 @@ public final class GetCommand extends ApiCommand {
             (kind == ResourceKind.INCIDENT ? IncidentPrinter.notes(page) : DeviceAccountPrinter.notes(page))
                     .forEach(this::note);
             if (kind == ResourceKind.DEVICE) {
-                DeviceAccountPrinter.refusals(items, reader.client().find("/senders?sort=refused"))
+                DeviceAccountPrinter.refusals(items, reader.client().get("/senders?sort=refused"))
                         .forEach(this::note);
             }
             if (items.isEmpty()) {

@@ -38,7 +38,7 @@ final class AnswerTally {
         answers.replaceAll(
                 (_, sum) -> new AnswerCounts(sum.requests(), sum.unanswered(), 0, sum.faults(), sum.refusals()));
         for (var report : reading.reports()) {
-            hasMessages |= count("messages", report.figures()) + count("carriers", report.figures()) > 0;
+            hasMessages |= report.figures().getLong("messages") + report.figures().getLong("carriers") > 0;
             var before = previous.putLast(report.id() + " " + report.director(), report.figures());
             if (before != null && directors.contains(report.director())) {
                 add(report.director(), before, report.figures());
@@ -69,13 +69,7 @@ final class AnswerTally {
     /// Returns how much the counter `key` has grown between two reports, and never less than 0. The counters of
     /// a Director that has left its pool and returned begin again.
     private static long increase(String key, JsonObject before, JsonObject now) {
-        return Math.max(0, count(key, now) - count(key, before));
-    }
-
-    /// Returns the counter `key` of a report, or 0 if the report lacks it, as the report of an older release
-    /// does.
-    private static long count(String key, JsonObject figures) {
-        return figures.getValue(key) instanceof Number number ? number.longValue() : 0;
+        return Math.max(0, now.getLong(key) - before.getLong(key, 0L));
     }
 
     /// Whether a gateway has sent syslog messages or datagrams to the cluster, even before the first reading.

@@ -48,17 +48,12 @@ record ClusterReading(JsonObject cluster, List<JsonObject> directors) {
     }
 
     /// Reads the cluster `name` and its Directors for the first time. Throws if the cluster has no enabled
-    /// Director, or if the gateway is too old to count its health checks.
+    /// Director.
     static ClusterReading first(AdminApiClient client, String name) throws IOException {
         var cluster = client.get("/clusters/" + name);
         var members = objects(cluster, "directors");
         if (members.stream().noneMatch(each -> each.getBoolean("enabled"))) {
             throw new IOException("enabled Directors of " + name + ": 0 (expected: at least 2)");
-        }
-        if (members.stream()
-                .anyMatch(each ->
-                        each.getValue("health") instanceof JsonObject health && !health.containsKey("checks_passed"))) {
-            throw new IOException("the gateway is too old for this command (expected: version 0.6.0 or later)");
         }
         return new ClusterReading(cluster, items(client.get(directorsPath(name))));
     }

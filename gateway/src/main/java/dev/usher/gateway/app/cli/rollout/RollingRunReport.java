@@ -40,7 +40,6 @@ final class RollingRunReport {
     private final AnswerTally tally;
     private final Map<String, Outcome> outcomes = new HashMap<>();
     private final Set<String> unreportedGateways = new TreeSet<>();
-    private final Set<String> gatewaysWithoutMessageCounts = new TreeSet<>();
     private @Nullable String stoppedAt;
 
     /// Creates the report of a run over the Directors of `start`. Those before `first` are marked as skipped.
@@ -80,10 +79,6 @@ final class RollingRunReport {
                 .flatMap(each -> new DrainProgress(each).unreportedGateways().stream())
                 .takeWhile(_ -> unreportedGateways.size() < LISTED_MAX)
                 .forEach(unreportedGateways::add);
-        reading.reports().stream()
-                .filter(each -> each.figures().getValue("messages") == null)
-                .takeWhile(_ -> gatewaysWithoutMessageCounts.size() < LISTED_MAX)
-                .forEach(each -> gatewaysWithoutMessageCounts.add(each.gatewayName()));
     }
 
     /// Reads the cluster and its incidents a last time, and returns the result of the run as JSON.
@@ -180,28 +175,22 @@ final class RollingRunReport {
         });
     }
 
-    private List<String> totals(JsonObject result) {
+    private String totals(JsonObject result) {
         long failures = sum(result, "failures");
         long cut = sum(result, "cut");
         if (!tally.hasMessages()) {
-            return List.of("Meanwhile %d of %d requests to Directors failed, and %d were cut at a drain's deadline."
-                    .formatted(failures, sum(result, "requests"), cut));
+            return "Meanwhile %d of %d requests to Directors failed, and %d were cut at a drain's deadline."
+                    .formatted(failures, sum(result, "requests"), cut);
         }
         var traffic = AnswerTally.describeTraffic(
                 start.names().stream().mapToLong(tally::messages).sum(),
                 start.names().stream().mapToLong(tally::requestsOfSenders).sum());
-        var total = "Meanwhile the Directors got " + traffic + ". Of the attempts to send to them, " + failures
+        return "Meanwhile the Directors got " + traffic + ". Of the attempts to send to them, " + failures
                 + " failed, and " + cut + " were cut at a drain's deadline.";
-        return gatewaysWithoutMessageCounts.isEmpty()
-                ? List.of(total)
-                : List.of(
-                        total,
-                        "Not counted are the messages at gateways of an older release: "
-                                + String.join(", ", gatewaysWithoutMessageCounts) + ".");
     }
 
     private List<String> whatFailed(JsonObject result) {
-        var lines = new ArrayList<>(totals(result));
+        var lines = new ArrayList<>(List.of(totals(result)));
         for (var incident : objects(result, "incidents")) {
             lines.add("Incident at gateway %s since %s: %s; %s"
                     .formatted(

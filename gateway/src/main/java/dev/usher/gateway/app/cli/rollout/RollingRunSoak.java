@@ -27,11 +27,6 @@ final class RollingRunSoak {
     /// The time within which a gateway that cannot report is assumed to have applied an undrain.
     private static final Duration UNDRAIN_DELAY = Duration.ofSeconds(2);
 
-    /// The time within which a gateway that cannot report is assumed to have stored an incident.
-    private static final Duration INCIDENT_DELAY = Duration.ofSeconds(10);
-
-    private static final int INCIDENTS_MAX = 100;
-
     private final String name;
     private final ClusterPoller poller;
     private final RolloutOptions options;
@@ -60,16 +55,13 @@ final class RollingRunSoak {
 
     /// Waits for the undrained Director to return to rotation, and watches its answers for the soak time.
     /// Returns what is wrong with the Director, or null if it has passed.
-    ///
-    /// @param drainDeadline the drain's deadline, until which gateways that cannot report may have used the old
-    ///     process
     @Nullable
-    String watch(Instant drainDeadline) throws IOException, InterruptedException {
+    String watch() throws IOException, InterruptedException {
         progress.accept("undrained");
         var fault = awaitReturn();
         if (fault == null) {
             progress.accept("watching its answers for " + format(options.soak()));
-            fault = soak(drainDeadline);
+            fault = soak();
         }
         if (fault == null && reporting().isStoreUnavailable()) {
             throw new IOException("the store is unavailable, so its answers at other gateways cannot be judged");
@@ -115,7 +107,7 @@ final class RollingRunSoak {
         }
     }
 
-    private @Nullable String soak(Instant drainDeadline) throws IOException, InterruptedException {
+    private @Nullable String soak() throws IOException, InterruptedException {
         long start = poller.nanos();
         for (; ; poll()) {
             var fault = serviceThat(ServiceAnswers::isSurelyFarWorse);
@@ -123,17 +115,12 @@ final class RollingRunSoak {
             if (fault != null || absence != null) {
                 return fault != null ? fault : absence;
             }
-            var unreported = reporting().unreportedGateways();
-            var incident = unreported.isEmpty() ? null : incidentAt(unreported, drainDeadline);
-            if (incident != null) {
-                return incident;
-            }
             long ageMillis = reports.stream()
                     .mapToLong(each -> each.gateway().getLong("age_ms"))
                     .max()
                     .orElse(0);
             if (poller.hasPassed(
-                    options.soak().plus(unreported.isEmpty() ? Duration.ofMillis(ageMillis) : INCIDENT_DELAY), start)) {
+                    options.soak().plusMillis(ageMillis), start)) {
                 fault = serviceThat(ServiceAnswers::hasOnlyFailed);
                 if (fault != null || serviceThat(RollingRunSoak::isInDoubt) == null) {
                     return fault;
@@ -151,19 +138,6 @@ final class RollingRunSoak {
     /// Whether the answers are inconclusive, or look far worse while the other Directors have answered too little.
     private static boolean isInDoubt(ServiceAnswers answers) {
         return answers.isInDoubt() || answers.isFarWorseThanOthers();
-    }
-
-    /// Returns a description of an incident with this Director at one of `gateways` since `since`, or null if
-    /// there is none. Gateways of older releases report no answers, but their incidents name the Director at
-    /// fault.
-    private @Nullable String incidentAt(List<String> gateways, Instant since) throws IOException {
-        var query = "?cluster=" + poller.latest().name() + "&from=" + since;
-        return AdminApiClient.items(IncidentPrinter.read(poller.client(), query, INCIDENTS_MAX)).stream()
-                .filter(each -> gateways.contains(each.getString("gateway")) && name.equals(each.getString("director")))
-                .map(each -> "gateway %s has an incident with it: %s; %s"
-                        .formatted(each.getValue("gateway"), each.getValue("effect"), each.getValue("cause")))
-                .findFirst()
-                .orElse(null);
     }
 
     private void poll() throws IOException, InterruptedException {

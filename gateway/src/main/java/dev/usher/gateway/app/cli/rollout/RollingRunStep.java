@@ -117,7 +117,7 @@ final class RollingRunStep {
         awaitHealthy(drain);
         var soak = new RollingRunSoak(name, poller, options, cutOffGateways, this::show);
         undrain(drain);
-        var fault = soak.watch(drain.deadline());
+        var fault = soak.watch();
         if (fault != null) {
             drainAgain();
             throw new IOException(fault);

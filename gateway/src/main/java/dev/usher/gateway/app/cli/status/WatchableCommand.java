@@ -63,14 +63,7 @@ abstract class WatchableCommand extends ApiCommand {
     }
 
     final JsonObject get(String path) throws IOException {
-        try {
-            return apiClient().get(path);
-        } catch (AdminApiException refusal) {
-            throw refusal.status() == 404
-                    ? new IOException(
-                            "the gateway is too old for this command (expected: version 0.3.0 or later)", refusal)
-                    : refusal;
-        }
+        return apiClient().get(path);
     }
 
     private void printAgain(JsonObject figures) {

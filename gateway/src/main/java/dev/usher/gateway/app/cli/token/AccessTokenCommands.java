@@ -129,43 +129,6 @@ public final class AccessTokenCommands {
         }
     }
 
-    /// `usher token create CLUSTER NAME`: has a gateway create an access token of a stored cluster.
-    @Command(
-            name = "create",
-            hidden = true,
-            description = "Creates an access token of a cluster: prints its value, once.")
-    public static final class Create extends TokenCreation {
-
-        @Parameters(
-                index = "0",
-                paramLabel = "CLUSTER",
-                converter = NameConverter.class,
-                description = "The token's cluster.")
-        private String cluster = "";
-
-        @Parameters(
-                index = "1",
-                paramLabel = "NAME",
-                converter = NameConverter.class,
-                description = "The token's name, unique in its cluster.")
-        private String name = "";
-
-        @Override
-        public Integer call() throws IOException {
-            return print(create(cluster, name), this::table);
-        }
-
-        private String table(JsonObject token) {
-            var shown = new JsonObject()
-                    .put("value", token.getString("value"))
-                    .put("id", token.getString("id"))
-                    .put("name", token.getString("name"))
-                    .put("cluster", cluster)
-                    .put("expires", Objects.requireNonNullElse(token.getString("expires_at"), "never"));
-            return TextTable.format(shown) + "\nThe value is shown this once.\n";
-        }
-    }
-
     /// `usher token list CLUSTER`: prints the access tokens of a cluster, including revoked ones.
     @Command(
             name = "list",

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the soak reports of all gateways together say about one step. Gateways up to 0.4.0 report nothing. *Immutable.*
+/// What the soak reports of all gateways together say about one step. *Immutable.*
 record SoakFindings(String stepId, List<SoakReport.Received> reports) {
 
     /// How long a failure must last to count, since a gateway loses and regains its Directors one by one, and a

@@ -15,7 +15,7 @@ import java.util.Map;
 /// @param closedMillis for how long without a break the Director has passed its checks while a required port was closed
 /// @param repeatsSoak whether this gateway has lost all Directors so recently that its senders have not had a whole
 /// soak
-/// @param early whether this gateway has held the Director out of rotation less than a soak ago; absent from 0.5.0
+/// @param early whether this gateway has held the Director out of rotation less than a soak ago
 public record SoakReport(
         String step,
         TrafficSinceReturn traffic,

@@ -23,7 +23,7 @@ import { remedyButton } from './remedies.js';
  * @property {?string} director
  * @property {string[]} clusters
  * @property {string[]} gateways
- * @property {Guidance} [guidance] absent from an older gateway behind the same address
+ * @property {Guidance} guidance
  * @typedef {Record<'cause' | 'detail' | 'advice', string> & Record<'cluster' | 'runbook', ?string> &
  *   {actions: import('./remedies.js').Action[]}} Guidance
  */
@@ -56,7 +56,7 @@ function causeNotice(group, severalGateways) {
   const origin = group.find((each) => !each.effect_of) ?? group[0];
   const where = (/** @type {Finding} */ each) => (severalGateways ? muted(place(each)) : nothing);
   const label = severity === 'active' ? 'Note' : words((ended && PAST[state]) || state);
-  const { cause, detail, actions, cluster, runbook } = guidanceOf(origin);
+  const { cause, detail, actions, cluster, runbook } = origin.guidance;
   // A screen reader would otherwise read each new figure aloud.
   const text = html`<strong>${label}: ${cause}.</strong>
     <span aria-live="off">${capitalised(localTimes(origin.effect))}.</span> ${where(origin)}`;
@@ -70,8 +70,8 @@ function causeNotice(group, severalGateways) {
     .map(([director, quote]) => html`<p aria-live="off">${director} said: <q><bdi>${quote}</bdi></q></p>`);
   const advised = [...new Set([origin, group[0]])];
   // Where a button mends the cause, the advice about its effects would only distract.
-  const steps = [...new Set((actions.length ? [origin] : advised).map((each) => guidanceOf(each).advice))];
-  const said = localTimes([detail || guidanceOf(group[0]).detail, ...steps].join(' ')).trim();
+  const steps = [...new Set((actions.length ? [origin] : advised).map((each) => each.guidance.advice))];
+  const said = localTimes([detail || group[0].guidance.detail, ...steps].join(' ')).trim();
   const targets = Object.fromEntries(advised.flatMap((each) => links(each, page.status)));
   const details = html`
     ${effects.length ? html`<ul aria-label="Effects" aria-live="off">${effects}</ul>` : nothing} ${quotes}
@@ -84,10 +84,6 @@ function causeNotice(group, severalGateways) {
   `;
   return notice(LOOKS[state === 'upkeep' ? 'warning' : severity], text, details);
 }
-
-/** @type {(finding: Finding) => Guidance} */
-const guidanceOf = ({ guidance, cause, next_step: advice, clusters }) =>
-  guidance ?? { cause, advice, detail: '', cluster: clusters.length === 1 ? clusters[0] : null, actions: [], runbook: null };
 
 /**
  * The effect of a lockout on one sender is the code with which that sender is refused.
@@ -112,7 +108,7 @@ function place({ state, severity, gateways }) {
 /** @type {(finding: Finding, status: ?{name: string}) => string[][]} */
 function links(finding, status) {
   const { state, code, listener, sender, director, gateways } = finding;
-  const { cluster } = guidanceOf(finding);
+  const { cluster } = finding.guidance;
   const ofAccess = /^(acl|token|jwt|issuer)_/.test(code ?? '');
   const found = cluster && ofAccess ? [[`Access to ${cluster}`, `/clusters/${cluster}/access`]] : [];
   const slowed = state === 'slowed';

@@ -29,14 +29,13 @@ const instant = (text) => text && (new Date(text).toJSON() ?? text);
 
 const isFiltered = () => FILTERS.some((name) => query()[name]);
 
-/** @returns {Promise<?Incidents>} null from an older gateway behind the same address */
+/** @returns {Promise<Incidents>} */
 export function loadIncidents() {
   const { since, sender, from, until } = query();
   const start = new Date((Date.parse(until) || Date.now()) - (Number(DAYS[since]) || 1) * DAY_MS).toISOString();
   const limit = query().incidents === 'all' ? ROWS_MAX : FIRST_ROWS;
   const filter = { sender, from: instant(from) || start, until: instant(until) };
   return get('/incidents', { ...filter, limit }).catch(async (error) => {
-    if (error.status === 404) return null;
     if (!isFiltered() || ![400, 403].includes(error.status)) throw error;
     // A wrong filter must not take the rest of the Overview with it.
     return { ...(await get('/incidents', { limit: 1 })), items: [], worst: [], total: 0, mistake: error.message };
@@ -62,9 +61,9 @@ function filterForm() {
   `;
 }
 
-/** @param {?Incidents} incidents */
+/** @param {Incidents} incidents */
 export const earlierNotice = (incidents) =>
-  incidents?.summary && !isFiltered() ? notice('off', html`<b>Earlier:</b> ${incidents.summary}.`) : nothing;
+  incidents.summary && !isFiltered() ? notice('off', html`<b>Earlier:</b> ${incidents.summary}.`) : nothing;
 
 /** @param {Incident} incident */
 function whenCell({ kind, started_at: start, ended_at: end, ongoing }) {
@@ -111,9 +110,8 @@ const coverageNotes = ({ since, kept_in: place, limit_reached: thinned, store_un
     .filter(Boolean)
     .join(' ');
 
-/** @param {?Incidents} incidents */
+/** @param {Incidents} incidents */
 export function incidentSection(incidents) {
-  if (!incidents) return nothing;
   const { total } = incidents;
   const { from, until } = query();
   const reversed = Date.parse(until) <= Date.parse(from);

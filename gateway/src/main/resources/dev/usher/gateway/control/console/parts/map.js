@@ -20,7 +20,7 @@ import { layOut } from './map-layout.js';
  * @typedef {{count: number, idle: number, in_trouble: number, names: string[], per_second: Rate}} Rest
  * @typedef {{kind: string, listener: ?string, cluster: ?string, per_second: Rate, stands_in_for: string[]}} Link
  * @typedef {{listeners: Listener[], other_listeners: Rest, clusters: Cluster[], other_clusters: Rest, links: Link[],
- *   gateways: string[], gateways_without_links: string[], problem?: string}} TrafficMap
+ *   gateways: string[], problem?: string}} TrafficMap
  * @typedef {import('./map-layout.js').Row} Row
  * @typedef {(rate: Rate) => string} Stroke the style that gives a link its width
  */
@@ -49,13 +49,13 @@ export function mapLoader() {
       shown_listeners: names(shown?.listeners),
       shown_clusters: names(shown?.clusters),
     };
-    shown = await get('/map', { ...parameters, gateway }).catch(async (error) => {
-      // An older gateway behind the same address has no map.
-      if (error.status === 404) return null;
+    /** @type {TrafficMap} */
+    const loaded = await get('/map', { ...parameters, gateway }).catch(async (error) => {
       if (!gateway || error.status !== 400) throw error;
       return { ...(await get('/map', parameters)), problem: `${gateway} gives no current figures, so all gateways are shown.` };
     });
-    return shown;
+    shown = loaded;
+    return loaded;
   };
 }
 
@@ -95,14 +95,13 @@ export function mapSection(map) {
 }
 
 /** @param {TrafficMap} map */
-function mapHead({ gateways, gateways_without_links: older, problem }) {
+function mapHead({ gateways, problem }) {
   const { gateway, map } = query();
   const choices = [...new Set([...gateways, ...(gateway ? [gateway] : [])])];
-  const note = older.length ? `The traffic of ${listing(older)} is shown only up to the listeners, because of an older release.` : '';
   return html`
     <div class="head">
       <h2 class="hidden">Where the traffic goes now</h2>
-      ${muted(problem ?? note)}
+      ${muted(problem ?? '')}
       <div class="end">
         ${map === 'all' ? html`<button class="button quiet" @click=${() => unfold(null)}>Show less</button>` : nothing}
         ${choices.length > 1

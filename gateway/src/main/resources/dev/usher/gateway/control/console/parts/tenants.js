@@ -22,15 +22,8 @@ const COLUMNS = [
   ['Refused/s', ifMeasured(({ refused }) => badRate(refused)), 'number labelled line'],
 ];
 
-/**
- * An older gateway behind the same address knows no tenants.
- * @type {(cluster: string) => Promise<Tenant[]>}
- */
-export const loadTenants = (cluster) =>
-  get(`/clusters/${cluster}/tenants`).then(
-    ({ items }) => items,
-    (error) => (error.status === 404 ? [] : Promise.reject(error)),
-  );
+/** @type {(cluster: string) => Promise<Tenant[]>} */
+export const loadTenants = async (cluster) => (await get(`/clusters/${cluster}/tenants`)).items;
 
 /** @param {Tenant[]} tenants */
 export function tenantSection(tenants) {

@@ -153,13 +153,14 @@ const firstToken = (form) =>
   can('CLUSTER_UPDATE') && { '/name': form.get('/token/name'), '/expires': form.get('/token/expires') };
 
 /**
- * The request's body with all its errors and warnings. The body turns fair shares on, unless an older gateway could not
- * read that setting. The API can check a token only for a cluster that exists, so its name is checked here.
+ * The request's body with all its errors and warnings. The body turns fair shares on. The API can check a token only
+ * for a cluster that exists, so its name is checked here.
  * @param {Form} form
  * @param {import('../parts/pool-ports.js').Route[]} routes
- * @param {object} [body]
  */
-async function check(form, routes, body = { ...requestBody(form), balancing: { fair_share: true } }) {
+async function check(form, routes) {
+  /** @type {object} */
+  let body = { ...requestBody(form), balancing: { fair_share: true } };
   const errors = [];
   if (firstToken(form) && !/^[A-Za-z0-9][\w.-]{0,63}$/.test(form.get('/token/name').trim())) {
     errors.push({
@@ -182,8 +183,6 @@ async function check(form, routes, body = { ...requestBody(form), balancing: { f
       planned = await dryRun();
     }
   }
-  if (errors.some(({ code, pointer }) => code === 'older_gateway' && pointer === '/balancing/fair_share'))
-    return check(form, routes, requestBody(form));
   const chosen = form.get('/directors').length;
   const warnings = planned?.warnings ?? [];
   if (makesPool(form)) return { body, errors: errors.map((error) => atAddresses(error, chosen)), warnings };

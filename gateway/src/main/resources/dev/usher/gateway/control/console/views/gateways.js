@@ -91,7 +91,7 @@ function condition(gateway) {
     return { state: 'stale', severity: 'warning', since, reason };
   }
   if (!listeners) {
-    return { state, severity: 'ok', reason: 'No report: the gateway is starting, or runs an older release.' };
+    return { state, severity: 'ok', reason: 'No report: the gateway is starting.' };
   }
   if (failed?.includes('not_isolated')) {
     return { state: 'not_ready', severity: 'error', reason: 'It reaches no Director, but another gateway does.' };

@@ -15,8 +15,8 @@ import { muted, needsAttention, notice } from '../ui/elements.js';
  * @typedef {import('../parts/senders.js').Senders} Senders
  * @typedef {import('../parts/senders.js').Coverage & {severity: string, findings: import('../parts/findings.js').Finding[],
  *   listeners: import('../parts/flow-chart.js').Listener[]}} Overview
- * @typedef {{result: Overview, map: ?import('../parts/map.js').TrafficMap, senders: ?Senders,
- *   incidents: ?import('../parts/incidents.js').Incidents, firstStep: ?import('../parts/first-step.js').FirstStep}} Data
+ * @typedef {{result: Overview, map: import('../parts/map.js').TrafficMap, senders: ?Senders,
+ *   incidents: import('../parts/incidents.js').Incidents, firstStep: ?import('../parts/first-step.js').FirstStep}} Data
  */
 
 /** Low enough to leave the first screen to the map. */
@@ -38,7 +38,7 @@ export function overview() {
         can('DEVICE_READ') ? get('/senders', { limit: 5 }) : null,
         loadIncidents(),
       ]);
-      return { result, map, senders, incidents, firstStep: map && awaitsTraffic(result) ? await loadFirstStep(map) : null };
+      return { result, map, senders, incidents, firstStep: awaitsTraffic(result) ? await loadFirstStep(map) : null };
     },
     render,
   };
@@ -64,7 +64,7 @@ const render = ({ result, map, senders, incidents, firstStep }) => html`
   ${missingClusters(page.status)} ${findingList(result.findings, result.gateways.length > 1)}
   ${firstStep ? firstStepSection(firstStep) : nothing}
   ${hasAny(result.listeners, 'in') || result.listeners.some(({ spooled }) => spooled) ? flowChart(result.listeners, CHART_HEIGHT) : nothing}
-  ${map ? mapSection(map) : nothing} ${earlierNotice(incidents)} ${senders ? senderSections(senders) : nothing}
+  ${mapSection(map)} ${earlierNotice(incidents)} ${senders ? senderSections(senders) : nothing}
   ${incidentSection(incidents)}
 `;
 

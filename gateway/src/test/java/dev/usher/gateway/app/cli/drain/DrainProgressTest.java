@@ -12,13 +12,6 @@ class DrainProgressTest {
     private final DrainProgress progress = new DrainProgress(response);
 
     @Test
-    void aReleasedGatewayEndsTheWaitForItselfAlone() {
-        assertThat(progress.isDrained()).isTrue();
-        assertThat(progress.coversAllGateways()).isFalse();
-        assertThat(progress.advice()).contains("older release", "--context");
-    }
-
-    @Test
     void aGatewayWithoutAReportIsNamedWhileTheOthersAreAwaited() {
         response.put("shared_store", true).put("in_flight_total", 2).put("unreported_gateways", JsonArray.of("edge-3"));
 
