@@ -4,17 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FreePorts;
-import dev.usher.interop.ChildJvm;
-import dev.usher.interop.ShellPostgresql;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The wizard adapts to the listeners and to the other gateways.
 class PoolWizardIT extends BrowserTestCase {

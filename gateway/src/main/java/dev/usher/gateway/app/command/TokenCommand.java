@@ -29,10 +29,7 @@ import picocli.CommandLine.TypeConversionException;
             "Lists and revokes tokens, or generates an entry for the configuration file.",
             "To make a token of a stored cluster: usher create token NAME --cluster CLUSTER"
         },
-        subcommands = {
-            TokenCommand.Generate.class,
-            AccessTokenCommands.ListAll.class,
-            AccessTokenCommands.Revoke.class
+        subcommands = {TokenCommand.Generate.class, AccessTokenCommands.ListAll.class, AccessTokenCommands.Revoke.class
         })
 public final class TokenCommand extends BaseCommand.Group {
 

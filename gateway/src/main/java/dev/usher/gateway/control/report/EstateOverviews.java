@@ -102,9 +102,8 @@ public record EstateOverviews(
         // A gateway is not stale if one of its processes reports. It has two during a takeover.
         var reporting = coverage().gateways();
         expected.keySet().removeIf(gateway -> reporting.contains(gateway.name()));
-        expected.forEach((gateway, running) -> stale.put(
-                gateway.name(),
-                running ? "is starting" : "has died, or cannot reach the store"));
+        expected.forEach((gateway, running) ->
+                stale.put(gateway.name(), running ? "is starting" : "has died, or cannot reach the store"));
     }
 
     boolean isRunning(GatewayInstance gateway) {

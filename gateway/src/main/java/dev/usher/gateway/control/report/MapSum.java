@@ -15,9 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +90,8 @@ final class MapSum {
     private void addTotals(VerdictPart verdict) {
         for (var each : verdict.listeners()) {
             var place = listener(each.name());
-            place.perSecond = place.perSecond.plus(MapRate.of(each.unit(), OverviewParts.flow(each.perSecond()).in()));
+            place.perSecond = place.perSecond.plus(
+                    MapRate.of(each.unit(), OverviewParts.flow(each.perSecond()).in()));
         }
     }
 

@@ -15,7 +15,6 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

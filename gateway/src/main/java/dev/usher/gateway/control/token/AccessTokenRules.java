@@ -2,11 +2,8 @@ package dev.usher.gateway.control.token;
 
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
-import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
-import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ListenerName;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,9 +11,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Rules for new tokens: limits, unique names, listeners, expiry. Pure functions.

@@ -4,8 +4,6 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /// The settings of a stored token that can be changed, in a manifest too. A [TokenUpdate] can also extend the token.

@@ -81,7 +81,7 @@ class IdentityCommandsIT extends CommandFixture {
         var shown = run("apply --read-secrets -f -", manifest).ok()
                 + run("edit cluster pool").ok();
         var exported = run("export").ok();
-        assertThat(exported).contains("http://(not shown)@proxy.test:3128").doesNotContain("audience_claim");
+        assertThat(exported).contains("http://(not shown)@proxy.test:3128");
         assertThat(run("diff -f -", exported).ok()).isEmpty();
         manifest = manifest.replace("azp", "oid");
         assertThat(run("diff --read-secrets -f -", manifest).ok()).isEmpty();

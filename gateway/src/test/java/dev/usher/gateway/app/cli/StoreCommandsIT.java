@@ -112,7 +112,11 @@ class StoreCommandsIT extends CommandFixture {
     @Test
     void createsATokenAndPrintsItsValueOnce() {
         assertThat(usher(
-                        "create", "token", "branch", "--cluster", "made",
+                        "create",
+                        "token",
+                        "branch",
+                        "--cluster",
+                        "made",
                         "--expires",
                         "unlimited",
                         "--listener",
@@ -166,7 +170,8 @@ class StoreCommandsIT extends CommandFixture {
     void printsWhyATokenCannotBeCreatedOrRevoked() {
         assertThat(usher("create", "token", "branch", "--cluster", "eu-west")).isOne();
         assertThat(err.toString()).endsWith("[409 declared_in_yaml]\n");
-        assertThat(usher("create", "token", "branch", "--cluster", "made", "--source", "nowhere", "--listener", "doors"))
+        assertThat(usher(
+                        "create", "token", "branch", "--cluster", "made", "--source", "nowhere", "--listener", "doors"))
                 .isOne();
         assertThat(err.toString())
                 .contains("--source: nowhere", "--listener: doors")

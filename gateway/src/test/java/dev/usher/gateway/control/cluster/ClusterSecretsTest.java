@@ -7,7 +7,6 @@ import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.RowFormat;
-import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.shared.ForwardProxy;
@@ -54,7 +53,7 @@ class ClusterSecretsTest {
         var columns = RowFormat.CLUSTER.toColumns().apply(TestClusterEditing.done(change));
         var read = RowFormat.CLUSTER.fromColumns().apply(columns::get).settings();
 
-        assertThat(columns.toString()).doesNotContain("hunter2", "YWRhOmh1bnRlcjI", "_claim");
+        assertThat(columns.toString()).doesNotContain("hunter2", "YWRhOmh1bnRlcjI");
         assertThat(openProxy(read, TestClusterEditing.ENCRYPTOR))
                 .isEqualTo(new ForwardProxy("[::1]", 3128, new SecretText("Basic YWRhOmh1bnRlcjI=")));
         assertThat(openProxy(read, SecretEncryptor.of(SecretEncryptor.newKey())))

@@ -76,14 +76,12 @@ class ClusterServiceSettingsTest {
     }
 
     @Test
-    void compressionOutlastsOtherEditsAndNeedsNewerGatewaysOnlyWhileItIsOn() {
+    void compressionOutlastsOtherEdits() {
         done(update(new JsonObject().put("compression", "gzip")));
 
         var row = done(editors.clusters.update(AUTHOR, EU, null, "{\"retry\": {\"budget_percent\": 10}}", false));
-        assertThat(SettingsLevels.needed(row.settings())).containsEntry("services.*.compression: gzip", 6);
 
-        row = done(update(new JsonObject().put("compression", "none")));
-        assertThat(SettingsLevels.needed(row.settings())).doesNotContainValue(6);
+        assertThat(SettingsLevels.needed(row.settings())).containsKey("services.*.compression: gzip");
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.RowFormat;
-import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.TolerantRowReader;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;

@@ -10,15 +10,13 @@ import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.RunningGateway;
-import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The older gateway of these tests is one level below the keys without a tag. The rule is thus tested also in a
 /// release that adds no setting.
@@ -51,7 +49,8 @@ class OlderGatewayRuleTest {
 
     @Test
     void aSettingOfAStandaloneDirectorIsRefused() {
-        var director = "{\"name\": \"alone\", \"type\": \"self_managed\", \"address\": \"10.0.9.9\", \"zone\": \"a\"}";
+        var director =
+                "{\"name\": \"alone\", \"type\": \"self_managed\", \"address\": \"10.0.9.9\", \"description\": \"a\"}";
 
         assertThat(codes(editors.directors.create(AUTHOR, director, true))).containsOnly("older_gateway");
     }

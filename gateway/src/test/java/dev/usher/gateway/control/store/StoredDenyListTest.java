@@ -6,8 +6,6 @@ import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
-import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
 import java.util.List;
 import java.util.Random;
@@ -43,7 +41,9 @@ class StoredDenyListTest {
 
             var read = ClusterColumns.read(ClusterColumns.write(row)::get);
 
-            assertThat(read.settings().access()).as("seed %d", seed).isEqualTo(row.settings().access());
+            assertThat(read.settings().access())
+                    .as("seed %d", seed)
+                    .isEqualTo(row.settings().access());
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.usher.gateway.app.cli.printer;
 
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.core.verdict.FigureFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -4,14 +4,12 @@ import dev.usher.gateway.app.cli.api.ResourceKind;
 import dev.usher.gateway.app.cli.api.ResourceReader;
 import dev.usher.gateway.app.cli.base.TextTable;
 import dev.usher.gateway.app.client.AdminApiClient;
-import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.core.verdict.FigureFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the traffic of clusters or Directors, and words the remarks that say whose figures a table shows. The rates
@@ -101,6 +99,7 @@ public record TrafficColumns(AdminApiClient client, ResourceKind kind) {
 
     /// Reads the traffic figures of the clusters or Directors with these `names`.
     private JsonObject read(List<String> names, boolean allGateways) throws IOException {
-        return client.get("/" + kind + "-traffic?names=" + String.join(",", names) + (allGateways ? "&gateways=all" : ""));
+        return client.get(
+                "/" + kind + "-traffic?names=" + String.join(",", names) + (allGateways ? "&gateways=all" : ""));
     }
 }

@@ -38,7 +38,8 @@ final class AnswerTally {
         answers.replaceAll(
                 (_, sum) -> new AnswerCounts(sum.requests(), sum.unanswered(), 0, sum.faults(), sum.refusals()));
         for (var report : reading.reports()) {
-            hasMessages |= report.figures().getLong("messages") + report.figures().getLong("carriers") > 0;
+            hasMessages |=
+                    report.figures().getLong("messages") + report.figures().getLong("carriers") > 0;
             var before = previous.putLast(report.id() + " " + report.director(), report.figures());
             if (before != null && directors.contains(report.director())) {
                 add(report.director(), before, report.figures());

@@ -3,14 +3,11 @@ package dev.usher.gateway.app.cli.rollout;
 import static dev.usher.foundation.configreader.DurationAndSizeFormat.format;
 
 import dev.usher.gateway.app.cli.drain.DrainProgress;
-import dev.usher.gateway.app.cli.printer.IncidentPrinter;
 import dev.usher.gateway.app.cli.rollout.ClusterReading.AtGateway;
-import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.rollout.plan.ServiceAnswers;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -119,8 +116,7 @@ final class RollingRunSoak {
                     .mapToLong(each -> each.gateway().getLong("age_ms"))
                     .max()
                     .orElse(0);
-            if (poller.hasPassed(
-                    options.soak().plusMillis(ageMillis), start)) {
+            if (poller.hasPassed(options.soak().plusMillis(ageMillis), start)) {
                 fault = serviceThat(ServiceAnswers::hasOnlyFailed);
                 if (fault != null || serviceThat(RollingRunSoak::isInDoubt) == null) {
                     return fault;

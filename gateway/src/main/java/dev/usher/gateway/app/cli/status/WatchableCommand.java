@@ -2,7 +2,6 @@ package dev.usher.gateway.app.cli.status;
 
 import dev.usher.gateway.app.cli.api.ApiCommand;
 import dev.usher.gateway.app.cli.api.OwnGatewayChoice;
-import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import io.vertx.core.json.JsonObject;

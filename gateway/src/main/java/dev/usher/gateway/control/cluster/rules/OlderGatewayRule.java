@@ -6,8 +6,6 @@ import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
-import dev.usher.gateway.core.config.cluster.IssuerSettings;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 

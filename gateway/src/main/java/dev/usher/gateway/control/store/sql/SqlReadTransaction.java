@@ -375,11 +375,14 @@ class SqlReadTransaction implements ReadTransaction {
         record Heartbeat(RunningGateway gateway, long ageMillis) {}
         var now = sql.database().currentMillisSql();
         var heartbeats = sql.list(
-                "select name, settings_level, " + now + " - seen as age from gateway where seen > " + now + " - ? and settings_level >= ?",
+                "select name, settings_level, " + now + " - seen as age from gateway where seen > " + now
+                        + " - ? and settings_level >= ?",
                 row -> new Heartbeat(
-                        new RunningGateway(GatewayInstance.parse(row.text("name")).name(), row.intNumber("settings_level")),
+                        new RunningGateway(
+                                GatewayInstance.parse(row.text("name")).name(), row.intNumber("settings_level")),
                         row.number("age")),
-                RUNNING_GATEWAY_MILLIS, Since.PREVIOUS_RELEASE);
+                RUNNING_GATEWAY_MILLIS,
+                Since.PREVIOUS_RELEASE);
         var newest = heartbeats.stream()
                 .collect(Collectors.toMap(each -> each.gateway.name(), Heartbeat::ageMillis, Math::min));
         return heartbeats.stream()

@@ -96,8 +96,9 @@ public final class SqlStore implements Store {
     /// Opens the database; creates a missing SQLite file. Does not throw if the database is unreachable: it
     /// keeps trying, and [#availability] shows the problem.
     ///
-    /// @throws UncheckedIOException if a gateway older than the previous release runs on the store, which takes up to
-    ///     5 s to find out. A database that answers only later counts as unreachable while such a gateway runs.
+    /// @throws UncheckedIOException if a gateway older than the previous release runs on the store, which takes
+    ///     up to 5 s to find out. A database that answers only later counts as unreachable while such a gateway
+    ///     runs.
     public static SqlStore open(DatabaseLocation location, Ticker ticker) {
         return open(location, 0, ticker);
     }
@@ -390,12 +391,14 @@ public final class SqlStore implements Store {
         pollConnection.disconnect();
         var text = database.name() + ": " + DatabaseErrorText.of(problem);
         switch (problem) {
-            case UnsupportedGatewayCheck.Undecided _ when !opened.isDone() -> {
+            case UnsupportedGatewayCheck.Undecided _
+            when !opened.isDone() -> {
                 if (loggedProblems.add(text)) {
                     LOG.log(Level.INFO, "store: {0}", text);
                 }
             }
-            case UnsupportedGatewayCheck.Refusal _ when !opened.isDone() -> {
+            case UnsupportedGatewayCheck.Refusal _
+            when !opened.isDone() -> {
                 closed = true;
                 opened.complete("store: " + database.name() + ": " + problem.getMessage());
             }

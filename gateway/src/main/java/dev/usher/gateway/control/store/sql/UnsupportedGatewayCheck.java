@@ -47,8 +47,8 @@ final class UnsupportedGatewayCheck {
 
     /// Throws [Refusal] or [Undecided] unless this gateway may join the store.
     ///
-    /// Once the check has passed it does nothing, because an old gateway that is started later must not cut this one
-    /// off from revocations.
+    /// Once the check has passed it does nothing, because an old gateway that is started later must not cut
+    /// this one off from revocations.
     void run(SqlDatabase database, DataSource source) throws SQLException {
         if (passed) {
             return;

@@ -7,7 +7,6 @@ import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

@@ -101,10 +101,9 @@ public record IssuerSettings(
                             .doc(
                                     "PEM. The authorities to verify the keys' server with, in place of those that Java trusts."),
                     CREDENTIAL_FILE,
-                    IssuerProxy.KEY
-                            .doc("The proxy through which the gateway fetches keys from an `https://` URL, as"
-                                    + " `http://[USER:PASSWORD@]HOST:PORT`. User and password appear as `(not shown)`,"
-                                    + " which in a change keeps the stored ones."))
+                    IssuerProxy.KEY.doc("The proxy through which the gateway fetches keys from an `https://` URL, as"
+                            + " `http://[USER:PASSWORD@]HOST:PORT`. User and password appear as `(not shown)`,"
+                            + " which in a change keeps the stored ones."))
             .check(IssuerSettings::check);
 
     static final Key<List<IssuerSettings>> IN_FILE = list(KEYS);

@@ -3,7 +3,6 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
-import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.foundation.setting.Values;
 import java.time.DateTimeException;
 import java.time.Duration;

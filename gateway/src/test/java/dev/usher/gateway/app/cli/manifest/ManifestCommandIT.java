@@ -72,13 +72,11 @@ class ManifestCommandIT extends CommandFixture {
     }
 
     @Test
-    void defaultsAreShownButNewerOnesAreNotExported() {
+    void defaultsAreShownAndExported() {
         assertThat(run("describe cluster made").ok())
                 .containsPattern("balancing.rebalance.delay +10s")
                 .containsPattern("health.silence_timeout +10s");
-        assertThat(run("export").ok())
-                .contains("least_requests", "weight: 100")
-                .doesNotContain("rebalance", "silence_timeout");
+        assertThat(run("export").ok()).contains("least_requests", "weight: 100", "rebalance", "silence_timeout");
     }
 
     @Test

@@ -90,8 +90,10 @@ class RolloutRunRulesTest {
     }
 
     private static JsonObject report(String gateway, String health, long failures) {
-        var figures =
-                JsonObject.of("eligible", true, "health", health, "failures", failures, "answers", JsonObject.of());
+        var figures = JsonObject.of(
+                        "eligible", true, "health", health, "failures", failures, "answers", JsonObject.of())
+                .put("messages", 0)
+                .put("carriers", 0);
         return JsonObject.of("id", gateway, "name", gateway, "applied", true, "director", figures);
     }
 }

@@ -5,12 +5,12 @@ import static dev.usher.gateway.control.store.sql.StoreTestCase.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
-import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.TestPostgresql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,12 +138,15 @@ class UnsupportedGatewayIT {
             assertThat(store.availability().reachable()).isFalse();
             execute("create role late superuser login password '" + TestPostgresql.PASSWORD + "'");
             Eventually.holds(
-                    "the remedy is named", LIMIT, () -> store.availability().problem().contains(REMEDY));
+                    "the remedy is named",
+                    LIMIT,
+                    () -> store.availability().problem().contains(REMEDY));
             assertThat(store.availability().reachable()).isFalse();
 
             stopOlderGateway();
 
-            Eventually.holds("the store is joined", LIMIT, () -> store.availability().reachable());
+            Eventually.holds(
+                    "the store is joined", LIMIT, () -> store.availability().reachable());
         }
     }
 

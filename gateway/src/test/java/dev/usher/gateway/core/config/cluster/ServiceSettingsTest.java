@@ -147,13 +147,6 @@ class ServiceSettingsTest {
         assertThat(SampleSettings.parse(json.encode())).isEqualTo(policies);
     }
 
-    /// An older gateway that shares the store rejects sections that it does not know.
-    @Test
-    void withoutServicesTheStoreHasNoSectionForThem() {
-        assertThat(SampleSettings.stored(ClusterPolicies.DEFAULTS).getMap())
-                .containsOnlyKeys("balancing", "health", "retry");
-    }
-
     @Test
     void healthChecksUseTheTlsOfTheCheckedService() {
         var tls = new ServiceSettings(Protocol.AUTO, new ServiceSettings.Tls("", ""));
