@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Starts a command as cron does, from a checkout whose path is not ASCII.
+/// Starts a command as cron does, from a checkout whose path is not ASCII, and passes it a file in that folder.
 @Tag("full")
 class LauncherLocaleIT {
 
@@ -24,11 +24,12 @@ class LauncherLocaleIT {
             cp target/usher.jar "$copy/gateway/target"
             ln -s "$PWD/target/lib" "$copy/gateway/target"
             touch "$copy/gateway/target/commands-$3.aot"
-            env -i PATH=/usr/bin:/bin JAVA_HOME="$2" $4 "$copy/gateway/bin/usher" version
+            cp ../config/minimal.yaml "$copy"
+            env -i PATH=/usr/bin:/bin JAVA_HOME="$2" $4 "$copy/gateway/bin/usher" validate "$copy/minimal.yaml"
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
+    @ValueSource(strings = {"", "LANG=C", "LC_ALL=C", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
     void aCommandRunsWithoutAUsableLocale(String variables, @TempDir Path folder) throws IOException {
         var command = List.of(
                 "sh",
