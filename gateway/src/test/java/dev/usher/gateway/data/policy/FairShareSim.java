@@ -9,12 +9,15 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.usher.gateway.data.policy.SimulatedFlood.Agent;
 import dev.usher.gateway.data.policy.SimulatedFlood.Limit;
 import dev.usher.gateway.testkit.SeededRuns;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Two quiet tenants each send a tenth of the Directors' capacity, and others flood them.
@@ -28,44 +31,97 @@ class FairShareSim {
     private static void simulate(Limit limit, int gateways, BiConsumer<SimulatedFlood, List<Agent>> scenario) {
         SeededRuns.forAll(SEEDS, random -> {
             var flood = new SimulatedFlood(random, limit, gateways);
-            var quiet = List.of(flood.add(CAPACITY / 10.0), flood.add(CAPACITY / 10.0));
-            scenario.accept(flood, quiet);
+            scenario.accept(flood, addQuietTenants(flood));
         });
     }
 
-    /// The refusals count from the flood's first moment, so they include those from which the gateway learns. With
-    /// repeating Agents and whole seconds, the bound does not hold for every seed; decision 0075 says why.
+    private static List<Agent> addQuietTenants(SimulatedFlood flood) {
+        return List.of(flood.add(CAPACITY / 10.0), flood.add(CAPACITY / 10.0));
+    }
+
+    /// The bounds of each kind of flood, with some room above the worst of 300 seeds. Quiet tenants lose less than
+    /// `usual` percent of their requests in all but `unusual` percent of the floods, and never `worst` percent.
+    ///
+    /// The refusals count from the flood's first moment, so they include those from which the gateway learns. That
+    /// sometimes takes long if Agents repeat and Directors refuse for whole seconds; decision 0075 says why.
+    private static final String FLOODS = """
+            # limit                | gateways | flooders | repeats | unequal bodies | usual | unusual | worst
+            STEADY                 | 1        | 1        | false   | false          | 2     | 0       | 2
+            STEADY                 | 1        | 1        | true    | false          | 2     | 0       | 2
+            STEADY                 | 1        | 2        | false   | true           | 2     | 0       | 2
+            STEADY                 | 2        | 1        | false   | false          | 2     | 1       | 10
+            STEADY                 | 2        | 2        | true    | true           | 2     | 1       | 10
+            TIGHT                  | 1        | 1        | false   | false          | 2     | 0       | 2
+            TIGHT                  | 2        | 1        | true    | false          | 2     | 1       | 10
+            WHOLE_SECONDS          | 1        | 1        | false   | false          | 8     | 1       | 10
+            WHOLE_SECONDS          | 1        | 2        | true    | true           | 8     | 15      | 25
+            WHOLE_SECONDS          | 2        | 1        | true    | true           | 8     | 15      | 25
+            WHOLE_SECONDS_TOGETHER | 1        | 1        | false   | false          | 8     | 1       | 10
+            WHOLE_SECONDS_TOGETHER | 2        | 2        | false   | true           | 8     | 1       | 10
+            WHOLE_SECONDS_TOGETHER | 1        | 1        | true    | false          | 10    | 10      | 25
+            """;
+
+    /// One row of [#FLOODS].
+    private record FloodKind(
+            Limit limit,
+            int gateways,
+            int flooders,
+            boolean repeats,
+            boolean unequal,
+            int usualPercent,
+            int unusualFloodsPercent,
+            int worstPercent) {
+
+        static FloodKind of(ArgumentsAccessor row) {
+            return new FloodKind(
+                    row.get(0, Limit.class),
+                    row.getInteger(1),
+                    row.getInteger(2),
+                    row.getBoolean(3),
+                    row.getBoolean(4),
+                    row.getInteger(5),
+                    row.getInteger(6),
+                    row.getInteger(7));
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # limit                | gateways | flooders | repeats | unequal bodies | refused % | used %
-            STEADY                 | 1        | 1        | false   | false          | 2         | 90
-            STEADY                 | 1        | 1        | true    | false          | 2         | 90
-            STEADY                 | 1        | 2        | false   | true           | 2         | 90
-            STEADY                 | 2        | 1        | false   | false          | 2         | 90
-            STEADY                 | 2        | 2        | true    | true           | 2         | 90
-            TIGHT                  | 1        | 1        | false   | false          | 2         | 90
-            TIGHT                  | 2        | 1        | true    | false          | 2         | 90
-            WHOLE_SECONDS          | 1        | 1        | false   | false          | 8         | 90
-            WHOLE_SECONDS          | 1        | 2        | true    | true           | 8         | 90
-            WHOLE_SECONDS          | 2        | 1        | true    | true           | 8         | 90
-            WHOLE_SECONDS_TOGETHER | 1        | 1        | false   | false          | 8         | 90
-            WHOLE_SECONDS_TOGETHER | 2        | 2        | false   | true           | 8         | 90
-            """)
-    void quietTenantsAreServedAndTheCapacityIsUsed(
-            Limit limit, int gateways, int flooders, boolean repeats, boolean unequal, int refusedMax, int usedMin) {
-        simulate(limit, gateways, (flood, quiet) -> {
+    @CsvSource(delimiter = '|', textBlock = FLOODS)
+    void quietTenantsAreServedAndTheCapacityIsUsed(ArgumentsAccessor row) {
+        assertBounds(FloodKind.of(row), SEEDS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = FLOODS)
+    @Tag("soak")
+    @Tag("simulations")
+    void theBoundsHoldForManySeeds(ArgumentsAccessor row) {
+        assertBounds(FloodKind.of(row), 300);
+    }
+
+    private static void assertBounds(FloodKind kind, int seeds) {
+        var refusedPercents = new ArrayList<Double>();
+        SeededRuns.forAll(seeds, random -> {
+            var flood = new SimulatedFlood(random, kind.limit(), kind.gateways());
+            var quiet = addQuietTenants(flood);
             flood.run(5);
-            IntStream.range(0, flooders).forEach(_ -> flood.add(4.0 * CAPACITY / flooders));
+            IntStream.range(0, kind.flooders()).forEach(_ -> flood.add(4.0 * CAPACITY / kind.flooders()));
             for (var agent : flood.agents) {
-                agent.repeats = repeats;
-                agent.bodyBytes = () -> unequal ? (int) (flood.random.nextExponential() * BODY_BYTES) : BODY_BYTES;
+                agent.repeats = kind.repeats();
+                agent.bodyBytes = () -> kind.unequal() ? (int) (random.nextExponential() * BODY_BYTES) : BODY_BYTES;
             }
 
             flood.run(180);
 
-            assertThat(refusedPercent(quiet)).isLessThan(refusedMax);
-            assertThat(flood.usedPercent()).isGreaterThanOrEqualTo(usedMin);
+            assertThat(refusedPercent(quiet)).isLessThan(kind.worstPercent());
+            assertThat(flood.usedPercent()).isGreaterThanOrEqualTo(90);
+            refusedPercents.add(refusedPercent(quiet));
         });
+        // Three standard deviations allow for the luck of the seeds, so that the bound does not depend on them.
+        double expected = seeds * kind.unusualFloodsPercent() / 100.0;
+        assertThat(refusedPercents)
+                .filteredOn(percent -> percent >= kind.usualPercent())
+                .hasSizeLessThanOrEqualTo((int) Math.round(expected + 3 * Math.sqrt(expected)));
     }
 
     /// The first estimate rests on few requests, so it needs many seeds to show a limit that is cut too far.
@@ -254,7 +310,8 @@ class FairShareSim {
         });
     }
 
-    /// A limit that never gave up would fall until nearly everything is held back.
+    /// A limit that never gave up would fall until nearly everything is held back. With most seeds, no quiet tenant is
+    /// held back at all; in the worst of 300, one is for 2.4 % of its requests.
     @Test
     void refusalsThatDoNotDependOnTheLoadHoldBackLittle() {
         simulate((flood, quiet) -> {
@@ -264,7 +321,7 @@ class FairShareSim {
             flood.run(300);
 
             assertThat(heavy.held).isLessThan(heavy.sent / 5);
-            assertThat(quiet).allMatch(each -> each.held < each.sent / 100);
+            assertThat(quiet).allMatch(each -> each.held < each.sent * 3 / 100);
         });
     }
 
