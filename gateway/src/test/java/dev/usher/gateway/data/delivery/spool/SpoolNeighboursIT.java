@@ -34,6 +34,10 @@ class SpoolNeighboursIT {
     private static final String REFUSED = "127.0.0.4";
     private static final String FILLER = "x".repeat(7999) + "\n";
     private static final int ROUND = 100;
+    private static final long RESERVE_BYTES = 1 << 20;
+
+    /// What the spool adds to each batch, and so at most to each message.
+    private static final int BATCH_OVERHEAD_BYTES = 86;
 
     /// They take more than memory holds, and less than the reserve of a spool of 10 MiB.
     private static final int MESSAGES = 2400;
@@ -79,23 +83,15 @@ class SpoolNeighboursIT {
     }
 
     @Test
-    void aRefusedDeviceThatFillsTheSpoolCostsTheOthersOfItsClusterNoDatagram() throws IOException {
+    void aRefusedDeviceWhoseMessagesHaveMovedCostsTheOthersOfItsClusterNoDatagram() throws IOException {
         try (var store = new OtlpLogReceiver();
                 var gateway = start(SMALL_UDP + ", director_protocol: otlp_http", store.port());
                 var refused = new UdpPeer(REFUSED, 0)) {
-            store.status = texts -> texts.stream().anyMatch(text -> text.startsWith("xxx")) ? 429 : 200;
-            gateway.setHealth("b", DirectorHealth.UP);
-            refused.send(gateway, FILLER);
-            await("the refused Device has a queue of its own", () -> {
-                time.skip(Duration.ofMillis(200));
-                return bytesOutsideMainQueues() > 0;
-            });
+            refuseUntilItHasAQueue(store, gateway, refused);
             // Messages are on disk twice while they move, so a spool that looked full can have room again.
             do {
                 fillWithDatagrams(gateway, refused);
-                await(
-                        "its messages have moved there",
-                        () -> status(gateway).bytes() - bytesOutsideMainQueues() < 100 << 10);
+                awaitMove(gateway);
             } while (!isFull(gateway));
             assertThat(bytesOutsideMainQueues()).isGreaterThan(9 << 20);
             gateway.setHealth("b", DirectorHealth.DOWN);
@@ -109,6 +105,41 @@ class SpoolNeighboursIT {
                 return store.texts().size() == MESSAGES;
             });
             await("the reserve is free again", () -> status(gateway).bytes() < (10 << 20) + (200 << 10));
+        }
+    }
+
+    /// States a known loss. Refused messages leave the main queue only while their cluster is up, and until then they
+    /// take room of the reserve from the other Devices. Here the cluster goes down before the last of them arrive,
+    /// so that a known amount stays in the main queue.
+    @Test
+    void refusedMessagesThatHaveNotMovedShortenTheReserveAndTheLossIsCounted() throws IOException {
+        try (var store = new OtlpLogReceiver();
+                var gateway = start(SMALL_UDP + ", director_protocol: otlp_http", store.port());
+                var refused = new UdpPeer(REFUSED, 0)) {
+            refuseUntilItHasAQueue(store, gateway, refused);
+            // These leave about 700 KiB of the spool free, which the main queue then takes.
+            while (accepted(gateway) < 1216) {
+                sendFillers(gateway, refused, 16);
+                await("the spool has written all", () -> status(gateway).waiting() == 0);
+            }
+            await("all are in its queue", () -> bytesOutsideMainQueues() >= accepted(gateway) * (FILLER.length() - 1));
+            awaitMove(gateway);
+            gateway.setHealth("b", DirectorHealth.DOWN);
+            fillWithDatagrams(gateway, refused);
+            long unmovedBytes = status(gateway).bytes() - bytesOutsideMainQueues();
+            // They fit into the whole reserve, but not into the rest of it and the memory.
+            int messages = 3600;
+
+            long lost = sendAndCountLost(gateway, messages);
+
+            assertThat(unmovedBytes).isBetween(RESERVE_BYTES / 2, RESERVE_BYTES);
+            long fitting = (RESERVE_BYTES - unmovedBytes) / (SequenceCollector.MESSAGE_BYTES + BATCH_OVERHEAD_BYTES);
+            assertThat(lost).isPositive().isLessThanOrEqualTo(messages - fitting);
+            gateway.setHealth("b", DirectorHealth.UP);
+            await("all that were not counted as lost arrive", () -> {
+                time.skip(Duration.ofMillis(50));
+                return store.texts().size() == messages - lost;
+            });
         }
     }
 
@@ -189,6 +220,20 @@ class SpoolNeighboursIT {
         return gateway;
     }
 
+    private void refuseUntilItHasAQueue(OtlpLogReceiver store, TestGateway gateway, UdpPeer refused) {
+        store.status = texts -> texts.stream().anyMatch(text -> text.startsWith("xxx")) ? 429 : 200;
+        gateway.setHealth("b", DirectorHealth.UP);
+        refused.send(gateway, FILLER);
+        await("the refused Device has a queue of its own", () -> {
+            time.skip(Duration.ofMillis(200));
+            return bytesOutsideMainQueues() > 0;
+        });
+    }
+
+    private void awaitMove(TestGateway gateway) {
+        await("the refused messages have moved", () -> status(gateway).bytes() - bytesOutsideMainQueues() < 100 << 10);
+    }
+
     /// Several Devices send, so that their datagrams fill the listener's memory too.
     private static void fillWithDatagrams(TestGateway gateway) {
         for (int i = 1; i <= 6; i++) {
@@ -201,23 +246,33 @@ class SpoolNeighboursIT {
     private static void fillWithDatagrams(TestGateway gateway, UdpPeer filler) {
         long dropped = gateway.messages(Count.DROPPED);
         while (!isFull(gateway) || gateway.messages(Count.DROPPED) == dropped) {
-            int count = isFull(gateway) ? 8 : (int) (status(gateway).sizeBytes() >> 20) + 8;
-            long received = gateway.messages(Count.RECEIVED) + count;
-            for (int j = 0; j < count; j++) {
-                filler.send(gateway, FILLER);
-            }
-            await("they are read", () -> gateway.messages(Count.RECEIVED) == received);
+            sendFillers(
+                    gateway,
+                    filler,
+                    isFull(gateway) ? 8 : (int) (status(gateway).sizeBytes() >> 20) + 8);
         }
         await("the spool has written all", () -> status(gateway).waiting() == 0);
     }
 
+    private static void sendFillers(TestGateway gateway, UdpPeer filler, int count) {
+        long received = gateway.messages(Count.RECEIVED) + count;
+        for (int i = 0; i < count; i++) {
+            filler.send(gateway, FILLER);
+        }
+        await("they are read", () -> gateway.messages(Count.RECEIVED) == received);
+    }
+
     private void sendWithoutLoss(TestGateway gateway, int messages) {
+        assertThat(sendAndCountLost(gateway, messages)).as("lost").isZero();
+    }
+
+    private long sendAndCountLost(TestGateway gateway, int messages) {
         long dropped = gateway.messages(Count.DROPPED);
         for (int i = 0; i < messages; i += ROUND) {
             sendRound(gateway);
             await("the spool has written all", () -> status(gateway).waiting() == 0);
         }
-        assertThat(gateway.messages(Count.DROPPED) - dropped).as("lost").isZero();
+        return gateway.messages(Count.DROPPED) - dropped;
     }
 
     private void sendAtPace(TestGateway gateway, int seconds) {
@@ -265,6 +320,10 @@ class SpoolNeighboursIT {
             throw new UncheckedIOException(failure);
         }
         return bytes.get();
+    }
+
+    private static long accepted(TestGateway gateway) {
+        return gateway.messages(Count.RECEIVED) - gateway.messages(Count.DROPPED);
     }
 
     private static boolean isFull(TestGateway gateway) {
