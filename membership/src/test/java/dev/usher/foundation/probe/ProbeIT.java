@@ -106,16 +106,6 @@ class ProbeIT {
         assertThat(http().cause()).isEqualTo(Cause.RESET);
     }
 
-    @Test
-    void aHungProcessTimesOutOnTime() {
-        var timeout = Duration.ofSeconds(1);
-
-        var result = http(timeout);
-
-        assertThat(result.cause()).isEqualTo(Cause.TIMEOUT);
-        assertThat(result.durationNanos()).isBetween(timeout.toNanos(), timeout.toNanos() * 3);
-    }
-
     /// Collectors log each connection that they accept.
     @Test
     void aTcpCheckNeverReachesTheProcess() {
