@@ -308,7 +308,7 @@ record PackageRules(String root) {
             Map.entry("foundation.probe", List.of("foundation.configreader", "foundation.time")),
             Map.entry("foundation.files", List.of()),
             Map.entry("foundation.memory", List.of()),
-            Map.entry("foundation.pem", List.of()),
+            Map.entry("foundation.pem", List.of("foundation.text")),
             Map.entry("foundation.crypto", List.of()),
             Map.entry("foundation.systemd", List.of()),
             Map.entry("foundation.text", List.of()),

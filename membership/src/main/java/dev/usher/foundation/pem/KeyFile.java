@@ -1,8 +1,8 @@
 package dev.usher.foundation.pem;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 
+import dev.usher.foundation.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +36,10 @@ public final class KeyFile {
     /// Wraps the bytes of a file.
     ///
     /// @param password the password of an encrypted key, or an empty string if there is none
-    public KeyFile(byte[] content, String password) {
-        var bytes = new String(content, ISO_8859_1);
-        // Windows PowerShell redirects output as UTF-16.
-        var text = bytes.startsWith("\377\376") || bytes.startsWith("\376\377") ? new String(content, UTF_16) : bytes;
-        this.content = text.contains("-----BEGIN ") ? Pem.withPlainLines(text) : bytes;
+    /// @throws IOException if the bytes declare an unknown encoding
+    public KeyFile(byte[] content, String password) throws IOException {
+        var text = TextDecoder.decode(new ByteArrayInputStream(content)).readAllAsString();
+        this.content = text.contains("-----BEGIN ") ? Pem.withPlainLines(text) : new String(content, ISO_8859_1);
         this.password = password;
     }
 
@@ -100,13 +99,9 @@ public final class KeyFile {
                 return Pem.privateKey(pkcs12Entry().getPrivateKey().getEncoded());
             }
         }
-        if (!content.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----") && !content.contains("Proc-Type: 4,ENCRYPTED")
-                || content.contains("-----BEGIN PRIVATE KEY-----")) {
-            return Pem.privateKey(content);
-        }
         try {
-            return Pem.privateKey(EncryptedPem.decrypt(content, password));
-        } catch (IOException _) {
+            return Pem.privateKey(content, password);
+        } catch (UnrecoverableKeyException _) {
             throw passwordProblem();
         }
     }
@@ -123,7 +118,7 @@ public final class KeyFile {
         } catch (UnrecoverableKeyException refusal) {
             try {
                 // With the older ciphers, the JDK refuses a right password that is not ASCII.
-                return onlyEntry(KeyStore.getInstance("PKCS12", EncryptedPem.CIPHERS));
+                return onlyEntry(KeyStore.getInstance("PKCS12", PemKeyConverter.Ciphers.PROVIDER));
             } catch (GeneralSecurityException _) {
                 throw refusal;
             }

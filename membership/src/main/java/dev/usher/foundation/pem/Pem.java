@@ -3,14 +3,13 @@ package dev.usher.foundation.pem;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.CertPath;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -24,11 +23,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMEncryptedKeyPair;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
 /// Reads and writes certificates, private keys and revocation lists. No message has any part of a key. *Stateless.*
 public final class Pem {
@@ -36,9 +30,10 @@ public final class Pem {
     public static final String PUBLIC_KEY = "PUBLIC KEY";
     public static final String CERTIFICATE = "CERTIFICATE";
 
+    static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY)";
+
     private static final int CERTIFICATES_MAX = 10;
     private static final String CERTIFICATES_EXPECTED = " (expected: 1.." + CERTIFICATES_MAX + " certificates in PEM)";
-    private static final String KEY_EXPECTED = " (expected: PEM, BEGIN PRIVATE KEY)";
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
     private Pem() {}
@@ -119,7 +114,7 @@ public final class Pem {
 
     /// Undoes what copying, joining and editors do to PEM: indentation, byte order marks, and other or lost line ends.
     /// Drops the lines that are commented out.
-    static String withPlainLines(String text) {
+    public static String withPlainLines(String text) {
         return text.replaceAll("[^\\p{ASCII}]", " ")
                 .lines()
                 .map(String::trim)
@@ -134,19 +129,6 @@ public final class Pem {
                 .replaceAll("-----END [A-Z0-9 ]+-----", "\n$0\n")
                 .lines()
                 .filter(part -> !part.isBlank());
-    }
-
-    /// Returns a text from which gateways of every release read exactly `certificates`. That is `text` itself if it
-    /// needs no repair, and otherwise newly formatted PEM.
-    public static String portable(String text, List<X509Certificate> certificates) {
-        try {
-            return certificates(new ByteArrayInputStream(text.getBytes(US_ASCII)))
-                            .equals(certificates)
-                    ? text
-                    : format(certificates);
-        } catch (CertificateException _) {
-            return format(certificates);
-        }
     }
 
     /// Parses one certificate in DER or PEM.
@@ -170,21 +152,33 @@ public final class Pem {
         return CertificateFactory.getInstance("X.509");
     }
 
-    /// Parses the first private key in PKCS #8, or, if `text` has none, the first one in an older RSA or EC format.
+    /// Parses a private key that has no password, like [#privateKey(String, String)].
     public static PrivateKey privateKey(String text) throws InvalidKeyException {
+        try {
+            return privateKey(text, "");
+        } catch (UnrecoverableKeyException _) {
+            throw new InvalidKeyException(
+                    "the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
+        }
+    }
+
+    /// Parses the first plain key in PKCS #8, or, if `text` has none, the first key in any other form. The JDK reads
+    /// the former, because loading Bouncy Castle costs a process up to 20 MiB (decision 0079).
+    ///
+    /// @throws UnrecoverableKeyException if the key is encrypted and `password` does not open it
+    static PrivateKey privateKey(String text, String password) throws InvalidKeyException, UnrecoverableKeyException {
         var plain = withPlainLines(text);
         var block = blocks(plain)
                 .filter(each -> each.group(1).equals(PRIVATE_KEY) && isBase64(each))
                 .findFirst();
         try {
-            return privateKey(block.isPresent() ? decode(block.get()) : convertOlderKey(plain));
+            return privateKey(block.isPresent() ? decode(block.get()) : PemKeyConverter.toPkcs8(plain, password));
         } catch (IllegalArgumentException _) {
-            throw new InvalidKeyException("broken Base64 in the key (expected: PEM, BEGIN PRIVATE KEY)");
+            throw new InvalidKeyException("broken Base64 in the key" + KEY_EXPECTED);
         }
     }
 
-    /// Parses the private key of a setting. Store it as [#format(Key)] writes it, which is the only form that every
-    /// release reads.
+    /// Parses the private key of a setting.
     ///
     /// @throws IllegalArgumentException with what was found and expected
     public static PrivateKey parseKey(String text) {
@@ -204,31 +198,6 @@ public final class Pem {
             }
         }
         throw new InvalidKeyException("the key has another algorithm (expected: an EC or RSA key)");
-    }
-
-    /// Converts `BEGIN RSA PRIVATE KEY` and `BEGIN EC PRIVATE KEY` to PKCS #8. Only this method loads Bouncy Castle.
-    private static byte[] convertOlderKey(String text) throws InvalidKeyException {
-        try (var parser = new PEMParser(new StringReader(text))) {
-            for (var object = parser.readObject(); object != null; object = parser.readObject()) {
-                switch (object) {
-                    case PEMKeyPair pair -> {
-                        return pair.getPrivateKeyInfo().getEncoded();
-                    }
-                    case PrivateKeyInfo info -> {
-                        return info.getEncoded();
-                    }
-                    case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                        throw new InvalidKeyException(
-                                "the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)");
-                    default -> {
-                        // Certificates and curve parameters may stand before the key.
-                    }
-                }
-            }
-        } catch (IOException | RuntimeException e) {
-            throw new InvalidKeyException("the key cannot be read" + KEY_EXPECTED);
-        }
-        throw new InvalidKeyException("no key in it" + KEY_EXPECTED);
     }
 
     /// Returns the decoded bytes of all PEM blocks that have `label`, in order.

@@ -69,17 +69,16 @@ public final class ClusterTlsValidator {
                     tls.storedKey(),
                     tls.otherTrustedCertificates());
         }
-        var authority = checked.caCertificate();
-        // Store the PEM in a portable form, because older gateways may share the store and read fewer
-        // forms.
+        // Readers of the store take the first certificate for the cluster's own, so a bundle is reduced to its chain.
+        boolean onlyChain = Pem.parseChain(tls.certificate()).equals(checked.chain());
         boolean sameKey = !oldKey.isEmpty() && Pem.parseKey(oldKey).equals(checked.key());
         return new ClusterTls(
                 tls.enabled(),
-                Pem.portable(tls.certificate(), checked.chain()),
-                Pem.portable(tls.authorityCertificate(), authority == null ? List.of() : List.of(authority)),
+                onlyChain ? tls.certificate() : Pem.format(checked.chain()),
+                tls.authorityCertificate(),
                 null,
                 sameKey ? tls.storedKey() : encrypt(cluster, Pem.format(checked.key())),
-                Pem.portable(tls.otherTrustedCertificates(), checked.alsoTrusted()));
+                tls.otherTrustedCertificates());
     }
 
     void checkDirectorAuthorities(ClusterSettings before, ClusterSettings after, RuleViolationCollector violations) {

@@ -3,14 +3,13 @@ package dev.usher.gateway.control.issuer;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.net.SecureUrls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
@@ -30,8 +29,11 @@ final class KeySetReader {
             "the issuer's ca",
             "the issuer's proxy",
             "the issuer's credential_file, or let the issuer show its keys to everybody");
-    private static final Pattern PEM_BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\h*\\R([^-]*)-----END \\1-----");
+
+    /// Matches a string of JSON as group 1, or a no-break space outside of strings. That space becomes U+FFFD if the
+    /// file is in Windows-1252.
+    private static final Pattern STRING_OR_NO_BREAK_SPACE =
+            Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"?)|[\u00a0\ufffd]");
 
     private KeySetReader() {}
 
@@ -117,22 +119,37 @@ final class KeySetReader {
     }
 
     private static List<JWK> ofFile(Path file) {
-        // What is copied from a web page may be indented with no-break spaces.
-        var text = text(file).replace('\u00a0', ' ').strip();
-        if (text.startsWith("{") || (text.contains("{") && !text.contains("-----BEGIN"))) {
-            return ofJsonFile(file, text);
+        var text = text(file);
+        if (!text.startsWith("{") && (!text.contains("{") || text.contains("-----BEGIN"))) {
+            return ofPemFile(file, Pem.withPlainLines(text));
         }
+        // What is copied from a web page may be indented with no-break spaces.
+        var keys = ofJsonFile(file, STRING_OR_NO_BREAK_SPACE.matcher(text).replaceAll("$1 "));
+        for (var key : keys) {
+            if (key.getKeyID() != null && TextDecoder.hasUndecoded(key.getKeyID())) {
+                throw new IssuerUnavailableException(
+                        file + ": kid " + key.getKeyID() + " is not UTF-8 (expected: a file saved as UTF-8)");
+            }
+        }
+        return keys;
+    }
+
+    /// Parses each PEM block as one key. A block that lacks its first or its last line is an error.
+    private static List<JWK> ofPemFile(Path file, String text) {
         try {
             var keys = new ArrayList<JWK>();
             for (var block :
                     text.substring(Math.max(0, text.indexOf("-----BEGIN"))).split("(?=-----BEGIN)", -1)) {
-                keys.add(ofPem(block));
+                keys.add(JWK.parseFromPEMEncodedObjects(block));
             }
-            return keys;
+            if (text.lines().filter(line -> line.startsWith("-----END")).count() == keys.size()) {
+                return keys;
+            }
         } catch (JOSEException | RuntimeException _) {
-            throw new IssuerUnavailableException(file + ": other content (expected: a JSON Web Key Set, one such key,"
-                    + " or RSA or EC public keys in PEM)");
+            // Reported below, without the library's message, which may quote the text.
         }
+        throw new IssuerUnavailableException(file + ": other content (expected: a JSON Web Key Set, one such key,"
+                + " or RSA or EC public keys in PEM, each from its BEGIN line to its END line)");
     }
 
     private static List<JWK> ofJsonFile(Path file, String text) {
@@ -151,32 +168,17 @@ final class KeySetReader {
         }
     }
 
-    /// Parses one PEM block as a key. It first moves the BEGIN and END markers to the start of their lines, where
-    /// the library needs them, as the text may be indented.
-    private static JWK ofPem(String block) throws JOSEException {
-        return JWK.parseFromPEMEncodedObjects(
-                PEM_BLOCK.matcher(block).replaceFirst("-----BEGIN $1-----\n$2\n-----END $1-----\n"));
-    }
-
     private static String text(Path file) {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(FILE_BYTES_MAX + 1);
             if (bytes.length <= FILE_BYTES_MAX) {
-                return decode(bytes).strip();
+                return TextDecoder.decode(new ByteArrayInputStream(bytes))
+                        .readAllAsString()
+                        .strip();
             }
         } catch (IOException _) {
             // Reported below.
         }
         throw new IssuerUnavailableException(file + ": cannot be read (expected: a text file of at most 1MiB)");
-    }
-
-    /// Decodes a file like a configuration file, and falls back to ISO 8859-1 if the bytes are not valid in that
-    /// encoding. Keys are ASCII, so the code page of a comment does not matter.
-    private static String decode(byte[] bytes) throws IOException {
-        try {
-            return ConfigReader.decode(new ByteArrayInputStream(bytes)).readAllAsString();
-        } catch (CharacterCodingException _) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
     }
 }

@@ -32,6 +32,8 @@ final class TlsFiles {
             return part.of(new KeyFile(readBytes(file, BYTES_MAX, "PEM"), password));
         } catch (GeneralSecurityException e) {
             throw new CertificateLoadException(file + ": " + e.getMessage());
+        } catch (IOException e) {
+            throw new CertificateLoadException(file + ": unknown encoding " + e.getMessage() + " (expected: PEM)");
         }
     }
 

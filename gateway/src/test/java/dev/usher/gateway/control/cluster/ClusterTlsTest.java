@@ -93,7 +93,7 @@ class ClusterTlsTest {
     }
 
     @Test
-    void anyFormOfKeyAndBundleIsStoredAsReleasedGatewaysReadIt() {
+    void aBundleIsStoredAsItsChainAndAnyKeyInPkcs8() {
         var rsa = TestMeshAuthority.selfSigned("CN=eu-west", "RSA");
         var traditional = TestCertificates.pem(rsa.key());
         var request = tls(
@@ -107,6 +107,17 @@ class ClusterTlsTest {
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo(Pem.format(rsa.key()));
         assertThat(done(update(request)).settings().coordination().tls()).isEqualTo(stored);
+    }
+
+    @Test
+    void aChainIsStoredAsItWasSent() {
+        var indented = pem(keys).indent(2);
+
+        var settings = done(create(tls(indented, key(keys)))).settings();
+
+        assertThat(settings.coordination().tls().certificate()).isEqualTo(indented);
+        assertThat(ClusterTlsValidator.credentials(settings.sidecars().orElseThrow(), TestClusterEditing.ENCRYPTOR))
+                .isEqualTo(keys);
     }
 
     @Test

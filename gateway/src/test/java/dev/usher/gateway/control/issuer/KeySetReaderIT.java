@@ -116,6 +116,26 @@ class KeySetReaderIT {
         var pem = Pem.format(SIGNER.pair().getPublic());
 
         assertThatThrownBy(() -> read(pem + pem.substring(0, 60))).hasMessageContaining("other content");
+        assertThatThrownBy(() -> read(pem + "# the next key" + pem)).hasMessageContaining("its BEGIN line");
+    }
+
+    @Test
+    void aPemKeyMayBeOnOneLineOrCommentedOut() throws IOException {
+        var pem = Pem.format(SIGNER.pair().getPublic());
+
+        assertThat(read(pem.replace("\n", " ") + pem.replace("\n", ""))).hasSize(2);
+        assertThat(read(pem.replaceAll("(?m)^", "# ") + pem)).hasSize(1);
+    }
+
+    @Test
+    void aKeyIdThatIsNotAsciiMustBeInUtf8() throws IOException {
+        var set = JwtSigner.of("Büro", "ES384").keySet();
+        assertThat(read(set)).extracting(SigningKey::id).containsExactly("Büro");
+
+        Files.writeString(file, set, Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> KeySetReader.read(new IssuerSettings.KeySource("a", null, file, null, null)))
+                .hasMessageContaining("kid B\ufffdro is not UTF-8");
     }
 
     @Test

@@ -31,6 +31,7 @@ public final class CommandJarBuilder {
             "netty-buffer",
             "netty-common",
             "snakeyaml",
+            "commons-io",
             "ipaddress");
 
     private CommandJarBuilder() {}
