@@ -61,7 +61,7 @@ final class GatewayReporting {
                 context.configuration().gateway().name(),
                 ProgramFingerprint.version(),
                 ticker.epochMillis(),
-                () -> reloader.status().orProblems(data.certificates().problems()),
+                () -> reloader.status().withProblems(data.certificates().problems()),
                 data.certificates()::validities);
         this.isolation = store == null ? null : startIsolationCheck(store, control.instance());
         this.readiness = Stream.concat(

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +72,30 @@ class AdminBuilderIT {
             Eventually.holds("the new certificate is served", LIMIT, () -> isServed(second));
             Eventually.holds(
                     "the reload is logged", LIMIT, () -> gateway.output().contains("admin: certificates reloaded"));
+        }
+    }
+
+    @Test
+    void noProblemOfAReloadHidesAnother() throws IOException {
+        var admin = authority.issue(folder, "admin", "127.0.0.1");
+        try (var _ = gateway()) {
+            Eventually.holds("the gateway answers", LIMIT, () -> isServed(admin));
+            var file = folder.resolve("gateway.yaml");
+            var list = Files.writeString(folder.resolve("deny.csv"), "10.0.0.1\n");
+            Files.writeString(file, "    access: {deny_file: deny.csv}\n", StandardOpenOption.APPEND);
+            var socket =
+                    CommandSocket.pathOf(GatewayConfiguration.load(file).value().gateway());
+            Eventually.holds("commands are accepted", LIMIT, () -> Files.exists(socket));
+            var commands = new CommandSocketClient(socket);
+            assertThat(commands.reload().outcome()).isEqualTo(ReloadResult.Outcome.APPLIED);
+
+            Files.writeString(admin.certificate(), "broken");
+            Files.writeString(list, "Network,Gateway\n10.1.0.0/24,10.1.0.1\n");
+            assertThat(commands.reload().toString()).contains("deny.csv: line 2", "certificates not reloaded");
+
+            Files.writeString(file, "colour: red\n", StandardOpenOption.APPEND);
+            assertThat(commands.reload().toString())
+                    .contains("unknown key", "deny.csv: line 2", "certificates not reloaded");
         }
     }
 

@@ -144,7 +144,7 @@ public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
 
     /// When the active configuration was loaded, and why a later reload was rejected.
     public ConfigurationLoadStatus status() {
-        return status.orProblems(listProblems);
+        return status.withProblems(listProblems);
     }
 
     /// The certificates whose dates keep a changed configuration from being applied.

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /// The result of reading the configuration file again.
 ///
 /// @param lines what has changed if everything was applied; otherwise the problems
-/// @param warnings the warnings about the configuration and the certificates in use
+/// @param warnings the warnings about the configuration and the certificates in use, and the problems that
+///     did not decide the outcome
 public record ReloadResult(Outcome outcome, List<String> lines, List<String> warnings) {
 
     public enum Outcome {
@@ -45,8 +46,11 @@ public record ReloadResult(Outcome outcome, List<String> lines, List<String> war
         return withProblems(Outcome.LISTS_UNUSABLE, problems);
     }
 
+    /// Adds `problems` to this result. If it has failed already, it keeps its outcome and gets them as warnings.
     private ReloadResult withProblems(Outcome partial, List<String> problems) {
-        return outcome == Outcome.APPLIED && !problems.isEmpty() ? new ReloadResult(partial, problems, warnings) : this;
+        return outcome == Outcome.APPLIED && !problems.isEmpty()
+                ? new ReloadResult(partial, problems, warnings)
+                : withWarnings(problems);
     }
 
     JsonObject toJson() {

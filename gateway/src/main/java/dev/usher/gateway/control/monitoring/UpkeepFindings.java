@@ -39,6 +39,7 @@ public final class UpkeepFindings {
     private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final int PROBLEM_LENGTH_MAX = 300;
+    private static final int PROBLEMS_SHOWN_MAX = 3;
 
     private final GatewayInfo gatewayInfo;
     private final ClusterStateTracker clusterStates;
@@ -115,9 +116,12 @@ public final class UpkeepFindings {
     }
 
     static Finding ofReload(String problems) {
-        var first = problems.lines().findFirst().orElse("");
-        var shown = first.substring(0, Math.min(first.length(), PROBLEM_LENGTH_MAX));
-        var remedy = first.endsWith(ConfigurationLoadStatus.NEEDS_NEW_PROCESS)
+        var all = problems.lines().toList();
+        var shown = all.stream()
+                .limit(PROBLEMS_SHOWN_MAX)
+                .map(problem -> problem.substring(0, Math.min(problem.length(), PROBLEM_LENGTH_MAX)))
+                .toList();
+        var remedy = all.stream().allMatch(problem -> problem.endsWith(ConfigurationLoadStatus.NEEDS_NEW_PROCESS))
                 ? "Apply it with usher reload --or-replace: "
                 : "Correct the file: ";
         return note(
@@ -126,7 +130,9 @@ public final class UpkeepFindings {
                 new Finding.Words(
                         "the last reload was rejected",
                         "what was loaded before stays in use",
-                        remedy + shown + (shown.equals(problems) ? "" : " ... usher get gateways shows the rest.")));
+                        remedy
+                                + String.join(ConfigurationLoadStatus.PROBLEM_SEPARATOR, shown)
+                                + (shown.equals(all) ? "" : " ... usher get gateways shows the rest.")));
     }
 
     static Stream<Finding> ofCertificates(Map<String, ValidityPeriod> certificates, long now) {

@@ -50,13 +50,21 @@ class UpkeepFindingsTest {
     }
 
     @Test
-    void aRejectedReloadShowsItsFirstProblemAndChangesNoExitCode() {
+    void aRejectedReloadShortensALongProblemAndChangesNoExitCode() {
         var note = UpkeepFindings.ofReload("weight: " + "9".repeat(5000) + "\nport: 0");
 
         assertThat(note.words().nextStep())
                 .contains("weight: 99", "shows the rest")
                 .hasSizeLessThan(450);
         assertThat(note.needsAttention()).isFalse();
+    }
+
+    @Test
+    void aRejectedReloadNamesThreeProblemsAndPointsToTheRest() {
+        assertThat(UpkeepFindings.ofReload("list\ncertificate").words().nextStep())
+                .isEqualTo("Correct the file: list | certificate");
+        assertThat(UpkeepFindings.ofReload("a\nb\nc\nd").words().nextStep())
+                .isEqualTo("Correct the file: a | b | c ... usher get gateways shows the rest.");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.usher.gateway.app.cli.api.ResourceReader;
 import dev.usher.gateway.app.cli.base.TextTable;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,7 +66,8 @@ public final class GatewayPrinter {
                 ? Stream.of(
                                 badVerdict(gateway).map(verdict -> verdict.getString("text") + ".").stream(),
                                 BacklogPrinter.problems(AdminApiClient.objects(gateway, "spools")),
-                                Stream.ofNullable(gateway.getString("reload_problem")))
+                                Stream.ofNullable(gateway.getString("reload_problem"))
+                                        .map(lines -> lines.replace("\n", ConfigurationLoadStatus.PROBLEM_SEPARATOR)))
                         .flatMap(Function.identity())
                         .collect(Collectors.joining(" "))
                 : "Not ready: " + TextTable.joined(failed)

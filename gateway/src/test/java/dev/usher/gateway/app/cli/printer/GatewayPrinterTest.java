@@ -29,6 +29,14 @@ class GatewayPrinterTest {
     }
 
     @Test
+    void severalReloadProblemsStandOnOneLine() {
+        var gateway = new JsonObject("""
+                {"state": "running", "listeners": [], "spools": [], "failed_checks": []}""").put("reload_problem", "a.csv: line 1\nb.csv: line 2");
+
+        assertThat(GatewayPrinter.gatewayRow(gateway).getString("REASON")).isEqualTo("a.csv: line 1 | b.csv: line 2");
+    }
+
+    @Test
     void theDetailsHaveTheLedgerAndTheCopies() {
         assertThat(GatewayPrinter.details(ResourceKind.LISTENER, List.of(listener)))
                 .contains("+ 4 lost + 3 possibly lost")
