@@ -224,7 +224,9 @@ public final class DeviceListReader {
             if (columns.get(i).equals(IGNORED)) {
                 leaveOutCell(line, i, cell);
             } else if (TextDecoder.hasUndecoded(cell)) {
-                throw new IllegalArgumentException(columns.get(i) + ": " + cell + " has " + TextDecoder.UNDECODED);
+                // Only the type of a Device is free text.
+                var problem = columns.get(i).equals("type") ? TextDecoder.UNDECODED : TextDecoder.NOT_ASCII;
+                throw new IllegalArgumentException(columns.get(i) + ": " + cell + " has " + problem);
             } else {
                 device.put(columns.get(i), cell);
             }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.net;
 
 import dev.usher.foundation.memory.HeapRoom;
+import dev.usher.foundation.text.TextDecoder;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -175,12 +176,13 @@ public final class SourceRows {
     }
 
     /// Consumes and returns the next character, or [#END]. Any line break becomes one line feed, and any kind of
-    /// space a plain space. It throws if the row or the text gets too long.
+    /// space a plain space. It throws if the character is no text, or if the row or the text gets too long.
     private int take() throws IOException {
         int c = peek();
         if (c == END) {
             return END;
         }
+        TextDecoder.checkCharacter(c);
         position++;
         if (++characters > CHARACTERS_MAX || characters - rowStart > ROW_CHARACTERS_MAX) {
             throw new IllegalArgumentException("too long (expected: at most " + ROW_CHARACTERS_MAX

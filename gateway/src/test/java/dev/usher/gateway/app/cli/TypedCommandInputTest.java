@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.cli.base.Terminal;
@@ -23,6 +24,15 @@ class TypedCommandInputTest {
     @ValueSource(strings = {"usher_a\n", " usher_a\r\n", "\uFEFFusher_a", "Bearer usher_a"})
     void aPastedTokenWorks(String token) {
         assertThat(AdminApiClient.bearer("USHER_API_TOKEN", token)).containsEntry("Authorization", "Bearer usher_a");
+    }
+
+    @Test
+    void aPipedPasswordInUtf16WithoutAMarkIsRefusedWithTheCause() {
+        var out = new PrintWriter(Writer.nullWriter());
+
+        assertThatThrownBy(() -> Terminal.piped("p\0w\0\r\0\n\0", out, out).readSecret(""))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("standard input: a NUL character", "byte order mark");
     }
 
     @Test

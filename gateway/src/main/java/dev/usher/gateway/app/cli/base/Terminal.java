@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli.base;
 
 import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.foundation.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -79,7 +80,13 @@ public final class Terminal {
             return typed == null ? null : new String(typed);
         }
         try {
-            return readLine(ConfigReader.decode(in));
+            var secret = readLine(ConfigReader.decode(in));
+            if (secret != null) {
+                secret.chars().forEach(TextDecoder::checkCharacter);
+            }
+            return secret;
+        } catch (IllegalArgumentException mistake) {
+            throw new IOException("standard input: " + mistake.getMessage(), mistake);
         } catch (CharacterCodingException problem) {
             throw new IOException(
                     "standard input: not UTF-8 (expected: text in UTF-8, or in UTF-16 with a byte order mark)",

@@ -105,6 +105,7 @@ public final class ImportCommand extends BaseCommand.Group {
         try (var in = TextDecoder.decode(
                 file.toString().equals("-") ? command.context().terminal().in() : Files.newInputStream(file))) {
             var text = ManifestEntry.readText(in);
+            TextDecoder.checkLines(text);
             if (text.length() > YamlDocument.CHARACTERS_MAX) {
                 throw command.wrongUsage(
                         "--file: " + file + " (expected: at most " + YamlDocument.CHARACTERS_MAX + " characters)");
@@ -112,6 +113,8 @@ public final class ImportCommand extends BaseCommand.Group {
             return text;
         } catch (IOException _) {
             throw command.wrongUsage("--file: " + file + " (expected: a readable file)");
+        } catch (IllegalArgumentException mistake) {
+            throw command.wrongUsage("--file: " + file + ": " + mistake.getMessage());
         }
     }
 }

@@ -150,7 +150,7 @@ public final class TokenListReader {
     private Entry readDecodedEntry(String line) {
         // Only a comment at the end of a line may have such a character, as all else belongs to the token.
         if (TextDecoder.hasUndecoded(line.split("\\h#", 2)[0])) {
-            throw new IllegalArgumentException("--file: line " + lineNumber + " has " + TextDecoder.UNDECODED);
+            throw new IllegalArgumentException("--file: line " + lineNumber + " has " + TextDecoder.NOT_ASCII);
         }
         return readEntry(line);
     }

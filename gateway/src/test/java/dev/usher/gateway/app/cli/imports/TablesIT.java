@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,8 +168,6 @@ class TablesIT extends CommandFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             import devices | name,type~fw,Zähler
-            import tokens --cluster made | name,digest,tenant~a,@,Köln
-            import tokens --cluster made | ~a @ tenant=“red”
             sources add made | ~10.0.0.1–10.0.0.9
             sources add made | ~10.0.0.1 – 10.0.0.9
             sources add made | ~10.0.0.1 – 9
@@ -178,6 +177,60 @@ class TablesIT extends CommandFixture {
         var bytes = table.replace('~', '\n').replace("@", "1".repeat(64)).getBytes(Charset.forName("windows-1252"));
 
         assertThat(run(command + " -f -", bytes).failed(2)).contains("line 2", "not UTF-8", "saved as UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            import tokens --cluster made | name,digest,tenant~a,@,Köln
+            import tokens --cluster made | ~a @ tenant=“red”
+            import devices | name,type~Zähler,meter
+            """)
+    void savingAsUtf8IsNotAdvisedForAValueThatMustBeAscii(String command, String table) {
+        var bytes = table.replace('~', '\n').replace("@", "1".repeat(64)).getBytes(Charset.forName("windows-1252"));
+
+        assertThat(run(command + " -f -", bytes).failed(2))
+                .contains("line 2", "only ASCII")
+                .doesNotContain("UTF-8");
+    }
+
+    /// Each character of these files stands for one byte.
+    @ParameterizedTest
+    @CsvSource({"sources add made", "import devices", "import tokens --cluster made"})
+    void aFileThatIsNotTextInOneEncodingIsRefusedWithItsLineAndTheCause(String command) {
+        var causes = Map.of(
+                inUtf16("# ours\r\n"),
+                "line 1: a NUL character, as in UTF-16 without a byte order mark",
+                "#\r\n# ours" + inUtf16("\r\n10.0.0.1\r\n"),
+                "line 3: a NUL character",
+                "PK\3\4\24\0\0\0\b\0",
+                "saved as CSV",
+                "# ours\r\n\32",
+                "line 2: the character Ctrl-Z",
+                inUtf16("\uFEFF#\r\n# Köln") + "\r\n10.0.0.1\tBonn\r\n",
+                "line 2: text in another encoding was appended to UTF-16");
+
+        assertThat(causes)
+                .allSatisfy((file, cause) -> assertThat(
+                                run(command + " -f -", file.getBytes(StandardCharsets.ISO_8859_1))
+                                        .failed(2))
+                        .contains(cause));
+    }
+
+    @Test
+    void theApiNamesANulCharacterToo() throws IOException, InterruptedException {
+        assertThat(post("read-devices", inUtf16("name,type\n"))).contains("line 1: a NUL character");
+    }
+
+    @Test
+    void commentsInUtf16MayHaveAnyScript() {
+        var list = "\uFEFF10.0.0.1 # 北京办公室 ㄊ ഊ ਵ\r\n".getBytes(StandardCharsets.UTF_16LE);
+
+        assertThat(run("sources add made -f -", list).ok()).contains("+10.0.0.1");
+    }
+
+    /// Returns the bytes of `text` in UTF-16 as Windows writes it, with one character for each byte.
+    private static String inUtf16(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
     }
 
     /// Runs `usher validate` for a cluster with these lists.

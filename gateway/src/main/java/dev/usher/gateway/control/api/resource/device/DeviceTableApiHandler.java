@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api.resource.device;
 
+import dev.usher.foundation.text.TextDecoder;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.TextReading;
@@ -31,6 +32,7 @@ public record DeviceTableApiHandler(Vertx vertx) {
     }
 
     private static ReadTable read(String text) {
+        TextDecoder.checkLines(text);
         long lines = text.lines().count();
         if (lines > LINES_MAX) {
             throw new IllegalArgumentException(lines + " lines (expected: at most " + LINES_MAX + ")");
