@@ -68,9 +68,11 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Tests tagged "full" need root, Debian packages or minutes; "soak" has the long runs, and further scenarios of each kind. -->
+    <!-- Tests tagged "full" need root, Debian packages or much time; "soak" has the long runs, and further scenarios of each kind. -->
     <tests.excluded>full | soak</tests.excluded>
     <tests.included />
+    <!-- Without a profile, only the integration tests tagged "quick" run, about one class for each protocol and subject. -->
+    <tests.integration.included>quick</tests.integration.included>
     <tests.jvm />
     <!-- TestRunLog sends the tests' output to a file, and prints the progress in place of Maven's lines for each class. -->
     <tests.quiet>true</tests.quiet>
@@ -435,7 +437,7 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
-            <groups>${tests.included}</groups>
+            <groups>${tests.integration.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.heap} ${tests.jvm}</argLine>
             <environmentVariables>
@@ -600,6 +602,7 @@
       </modules>
       <properties>
         <tests.excluded>soak</tests.excluded>
+        <tests.integration.included>${tests.included}</tests.integration.included>
         <!-- Some classes take minutes, so each is named. -->
         <tests.summaries>true</tests.summaries>
         <!-- These tests start more processes. -->
@@ -615,6 +618,7 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />
+        <tests.integration.included>${tests.included}</tests.integration.included>
         <!-- These tests print reports. -->
         <tests.quiet>false</tests.quiet>
         <tests.summaries>true</tests.summaries>
