@@ -59,10 +59,10 @@ final class MixedSidecarEstate implements AutoCloseable {
     private final ClusterKind kind;
     private final LocalPorts ports = new LocalPorts();
     private final TokenValue token = TokenValue.generate(new SecureRandom());
-    private final List<ReplacedGateway> gateways;
+    private final List<MixedEstateGateway> gateways;
     private final AdminApi api;
-    private final List<RecordingDirector> directors =
-            DIRECTORS.stream().map(RecordingDirector::new).toList();
+    private final List<MixedEstateDirector> directors =
+            DIRECTORS.stream().map(MixedEstateDirector::new).toList();
     private final String directorsYaml;
     private final String storeYaml;
     private final Map<String, JavaProcess> processes = new HashMap<>();
@@ -88,7 +88,7 @@ final class MixedSidecarEstate implements AutoCloseable {
         this.kind = kind;
         this.storeYaml = storeYaml;
         this.gateways = gatewayNames.stream()
-                .map(name -> ReplacedGateway.named(name, ports, token))
+                .map(name -> MixedEstateGateway.named(name, ports, token))
                 .toList();
         this.api = gateways.getFirst().api();
         this.directorsYaml = directors.stream()
@@ -110,7 +110,7 @@ final class MixedSidecarEstate implements AutoCloseable {
     }
 
     /// Starts a process that takes over from the running one, if there is one, and waits until it serves alone.
-    void startGateway(ReplacedGateway gateway, @Nullable Release release) {
+    void startGateway(MixedEstateGateway gateway, @Nullable Release release) {
         var replaced = processes.get(gateway.name());
         start(gateway.name(), release, List.of("-Xmx192m"), "gateway", "--takeover");
         if (replaced != null) {
@@ -239,7 +239,7 @@ final class MixedSidecarEstate implements AutoCloseable {
         return api.get(CLUSTER).json().getJsonObject("quorum", new JsonObject()).getInteger("have", 0);
     }
 
-    static boolean hasQuorum(ReplacedGateway gateway) {
+    static boolean hasQuorum(MixedEstateGateway gateway) {
         return gateway.api().get(CLUSTER).json().getJsonObject("quorum").getBoolean("ok");
     }
 
@@ -251,11 +251,11 @@ final class MixedSidecarEstate implements AutoCloseable {
         return api;
     }
 
-    List<ReplacedGateway> gateways() {
+    List<MixedEstateGateway> gateways() {
         return gateways;
     }
 
-    List<RecordingDirector> directors() {
+    List<MixedEstateDirector> directors() {
         return directors;
     }
 
@@ -301,7 +301,7 @@ final class MixedSidecarEstate implements AutoCloseable {
     }
 
     /// The `ready_delay` is for a busy machine, on which a sender can need seconds between connecting and sending.
-    private void writeGatewayFile(ReplacedGateway gateway) {
+    private void writeGatewayFile(MixedEstateGateway gateway) {
         TestCertificates.write(folder.resolve(gateway.name() + ".yaml"), """
                 version: 1
                 gateway: {name: %s, data_dir: %1$s, shutdown: {ready_delay: 5s}}
@@ -340,7 +340,7 @@ final class MixedSidecarEstate implements AutoCloseable {
     @Override
     public void close() {
         processes.values().forEach(JavaProcess::close);
-        directors.forEach(RecordingDirector::close);
+        directors.forEach(MixedEstateDirector::close);
         gateways.forEach(gateway -> gateway.api().close());
     }
 }

@@ -42,7 +42,7 @@ final class SidecarUpgradeLoad implements AutoCloseable {
         return stopped.getCount() > 0;
     }
 
-    private List<String> sendRequests(ReplacedGateway gateway) throws IOException, InterruptedException {
+    private List<String> sendRequests(MixedEstateGateway gateway) throws IOException, InterruptedException {
         var sent = new ArrayList<String>();
         while (isSending()) {
             try (var client = RawClient.connect(gateway.httpPort())) {

@@ -11,13 +11,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /// A Director with the services `http`, `syslog` and `udp`, which keeps all that it receives. *Thread-safe.*
-final class RecordingDirector implements AutoCloseable {
+final class MixedEstateDirector implements AutoCloseable {
     private final Queue<String> lines = new ConcurrentLinkedQueue<>();
     private final UdpPeer udp = new UdpPeer();
     private final StubDirector http;
     private final StubDirector syslog;
 
-    RecordingDirector(String name) {
+    MixedEstateDirector(String name) {
         this.http = StubDirector.answering(name);
         this.syslog = StubDirector.scripted(
                 name,
