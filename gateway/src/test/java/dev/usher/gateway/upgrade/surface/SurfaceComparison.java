@@ -53,6 +53,10 @@ public record SurfaceComparison(SurfaceList released, SurfaceList current) {
         if (GROWING_SETS.contains(aspect) || (aspect.equals("type") && subject.contains(" request "))) {
             return current.members(subject, aspect).containsAll(released.members(subject, aspect));
         }
+        if (aspect.equals("type") && !now.isEmpty()) {
+            // A response may stop using one of its types, such as null.
+            return released.members(subject, aspect).containsAll(current.members(subject, aspect));
+        }
         if (RANGES.contains(aspect)) {
             return now.isEmpty() || (bound(now, 0) <= bound(before, 0) && bound(now, 1) >= bound(before, 1));
         }

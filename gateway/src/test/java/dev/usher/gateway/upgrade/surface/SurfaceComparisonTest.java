@@ -40,6 +40,7 @@ class SurfaceComparisonTest {
     @CsvSource(delimiter = '|', textBlock = """
             a;type=text           | a;type=text/b;type=list
             a;type=text           | a;type=text;labels=x
+            a;type=null, string   | a;type=string
             a;values=x, y         | a;values=x, y, z
             a;requires=x, y       | a;requires=x
             a;range=1..10         | a;range=0..11
