@@ -552,7 +552,7 @@
     </profile>
     <profile>
       <!-- The formatter uses the internals of the compiler on which Maven runs. An older JDK cannot read Java 25, and newer ones change
-           those internals. -->
+           those internals. Its check of all files takes minutes, so .ci/static-checks runs it, and no phase of the build does. -->
       <id>format</id>
       <activation>
         <jdk>[25,26)</jdk>
@@ -575,14 +575,6 @@
                 <removeUnusedImports />
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>process-sources</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -67,7 +67,7 @@ jobs:
           apt-get update -q
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git maven python3
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      # The upgrade tests build earlier releases from the history.
+      # The upgrade tests build the previous release from the history.
       - uses: actions/checkout@v6
         with: {persist-credentials: false, fetch-depth: 0}
       - uses: actions/setup-java@v5

@@ -88,7 +88,7 @@ public record HealthSettings(
     }
 
     /// Returns `services` with the health check's own port, if there is one, added as a further service. This
-    /// is for code that knows only services: rollouts and the sidecars of earlier releases.
+    /// is for code that knows only services: rollouts and sidecars.
     public Map<ServiceName, Integer> addPortTo(Map<ServiceName, Integer> services) {
         var all = new LinkedHashMap<>(services);
         if (port != null) {

@@ -158,8 +158,7 @@ class PostgresqlConnectionIT {
         var database = server().createDatabase();
         var url = url(database) + "?sslmode=disable";
         assertThat(problem(url)).isEmpty();
-        // A gateway of the first release makes each new connection want to write.
-        execute(database, "insert into gateway (name, seen) values ('old', 0)", readOnly(database, true));
+        execute(database, readOnly(database, true));
         try (var store = open(url)) {
             assertThat(get(store.read(ReadTransaction::directors))).isEmpty();
             assertThatThrownBy(() -> write(store, "a"))
