@@ -2,7 +2,7 @@ version: 1
 gateway: {name: edge, data_dir: data, shutdown: {ready_delay: 0s, drain_timeout: 5s}}
 admin:
   address: 127.0.0.1:8480
-  api_tokens: [{name: ci, email: ci@example.com, digest: "sha256:ae5e702a9d41adc79f479b68a1cf94bd0947df22cc0e410a2e892e83a9a416fc", permissions: [CLUSTER_READ, DEVICE_READ]}]
+  api_tokens: [{name: ci, email: ci@example.com, digest: "sha256:ac00f7d357b21169c0f8c6d0674d0ff85ac77841d02ef1af324885f40f59d049", permissions: [CLUSTER_READ, DEVICE_READ]}]
 log: {access: {format: "off"}}
 listeners:
   - name: throttled

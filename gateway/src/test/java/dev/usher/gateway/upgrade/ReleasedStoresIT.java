@@ -272,7 +272,8 @@ class ReleasedStoresIT {
         }
 
         assertThat(installation.api.get("/api/v1/clusters/pool").body())
-                .doesNotContain("127.0.0.3", "\"fair_share\":true");
+                .doesNotContain("127.0.0.3");
+        assertThat(balancing(installation, "pool").getBoolean("fair_share")).isFalse();
         assertThat(installation.api.get("/api/v1/clusters/discovered").body()).doesNotContain("service.name");
         assertThat(installation.api.get("/api/v1/clusters/samplers").body()).doesNotContain("10.1.249.0/24");
         assertThat(installation.api.get("/api/v1/clusters/managed/tokens").body())
@@ -327,10 +328,13 @@ class ReleasedStoresIT {
                     .isEqualTo("acl_denied");
         }
         if (release.compareTo(Release.V0_7_0) >= 0) {
-            assertThat(installation.api.get("/api/v1/clusters/pool").body()).contains("\"fair_share\":true");
-            assertThat(installation.api.get("/api/v1/clusters/discovered").body())
-                    .contains("resource:service.name");
+            assertThat(balancing(installation, "pool").getBoolean("fair_share")).isTrue();
+            assertThat(balancing(installation, "discovered").getString("hash_on")).isEqualTo("resource:service.name");
         }
+    }
+
+    private static JsonObject balancing(RecordedInstallation installation, String cluster) {
+        return installation.api.get("/api/v1/clusters/" + cluster).json().getJsonObject("balancing");
     }
 
     /// Its `aud` and `sub` are not those that the issuer allows.
