@@ -597,8 +597,6 @@
         <tests.integration.included>${tests.included}</tests.integration.included>
         <!-- Some classes take minutes, so each is named. -->
         <tests.summaries>true</tests.summaries>
-        <!-- These tests start more processes. -->
-        <tests.integration.parallelism>3</tests.integration.parallelism>
       </properties>
     </profile>
     <profile>

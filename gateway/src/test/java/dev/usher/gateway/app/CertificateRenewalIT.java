@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Certificates and TLS sessions through the reloads and takeovers of a gateway's process.
-@Tag("full")
+@Tag("soak")
 class CertificateRenewalIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Instant PAST = TestCertificates.NOT_BEFORE.plusSeconds(1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("soak")
 class UdpToTcpReloadIT {
     private static final String SPOOLED = "usher_ledger_messages{listener=\"logs\",term=\"spooled\"}";
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What Java makes of the launcher's flags and the operator's.
-@Tag("full")
+@Tag("soak")
 class JvmFlagsIT {
     @TempDir
     private Path folder;

@@ -7,11 +7,14 @@ import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `usher rollout run` for pools that get syslog messages or datagrams.
+@Tag("soak")
+@Tag("rollouts")
 class RolloutRunMessagesIT {
 
     @ParameterizedTest

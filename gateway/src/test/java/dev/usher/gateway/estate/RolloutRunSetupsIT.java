@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `usher rollout run` after the one-line start, with DNS, with two gateways and with sidecars.
+@Tag("soak")
+@Tag("rollouts")
 class RolloutRunSetupsIT {
     /// Fails if the program's output is a pipe of its own, which would end a collector that the program has started.
     private static final String SHARES_STANDARD_ERROR = "[ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]";
@@ -91,7 +93,6 @@ class RolloutRunSetupsIT {
     }
 
     @Test
-    @Tag("full")
     void aDirectorFromDnsIsPassedByItsAddressAndMayLeaveWhileItRestarts() throws IOException {
         var both = "127.0.0.1 one.test two.test\n";
         try (var dns = new Dnsmasq(
@@ -123,7 +124,6 @@ class RolloutRunSetupsIT {
     }
 
     @Test
-    @Tag("full")
     void trafficAtTheOtherGatewayIsAwaitedAndJudged() throws IOException, SQLException {
         try (var server = TestPostgresql.start()) {
             var store = TestPostgresql.url(server.createDatabase());
@@ -137,8 +137,6 @@ class RolloutRunSetupsIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("rollouts")
     void aStepDoesNotPassWhileTheStoreHidesTheOtherGatewaysAnswers() throws IOException, SQLException {
         try (var server = TestPostgresql.start()) {
             var store = TestPostgresql.url(server.createDatabase());
@@ -185,8 +183,6 @@ class RolloutRunSetupsIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("rollouts")
     void aGatewayThatCannotReportIsWaitedForUntilTheDeadline() throws IOException, SQLException {
         try (var estate = new TwoGatewayEstate(folder)) {
             estate.second.start(null);
@@ -207,8 +203,6 @@ class RolloutRunSetupsIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("rollouts")
     void aClusterWithSidecarsIsRestartedButNotWithoutItsStore() throws IOException, SQLException {
         try (var estate = new TwoGatewayEstate(folder)) {
             estate.first.start(null);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests drains that are saved in the store: they survive restarts, and other gateways follow them.
-@Tag("full")
+@Tag("soak")
+@Tag("control")
 @Order(1)
 class StoredDrainIT {
 

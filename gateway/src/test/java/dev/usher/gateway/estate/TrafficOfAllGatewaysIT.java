@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Asks the gateway `idle` about traffic that only the gateway `busy` gets. Both use one store.
-@Tag("full")
+@Tag("soak")
+@Tag("control")
 class TrafficOfAllGatewaysIT {
     private static final String ABOVE_ZERO = "(?!0\\.0\\b)\\d+\\.\\d+";
 

@@ -271,8 +271,7 @@ class ReleasedStoresIT {
             assertThat(reverted.status()).as(reverted.body()).isEqualTo(200);
         }
 
-        assertThat(installation.api.get("/api/v1/clusters/pool").body())
-                .doesNotContain("127.0.0.3");
+        assertThat(installation.api.get("/api/v1/clusters/pool").body()).doesNotContain("127.0.0.3");
         assertThat(balancing(installation, "pool").getBoolean("fair_share")).isFalse();
         assertThat(installation.api.get("/api/v1/clusters/discovered").body()).doesNotContain("service.name");
         assertThat(installation.api.get("/api/v1/clusters/samplers").body()).doesNotContain("10.1.249.0/24");
@@ -329,7 +328,8 @@ class ReleasedStoresIT {
         }
         if (release.compareTo(Release.V0_7_0) >= 0) {
             assertThat(balancing(installation, "pool").getBoolean("fair_share")).isTrue();
-            assertThat(balancing(installation, "discovered").getString("hash_on")).isEqualTo("resource:service.name");
+            assertThat(balancing(installation, "discovered").getString("hash_on"))
+                    .isEqualTo("resource:service.name");
         }
     }
 

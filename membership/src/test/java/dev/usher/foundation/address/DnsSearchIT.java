@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Name servers that shorten their answers without saying so, as Consul does, or that lack TCP or EDNS.
+@Tag("quick")
 class DnsSearchIT {
     private final ScriptedNameServer server = new ScriptedNameServer();
     private final MachineAddressSource machine;

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A sidecar process without gateway or peers, whose state on disk says that it is installing.
-@Tag("full")
+@Tag("soak")
+@Tag("rollouts")
 @Order(1)
 class InterruptedUpdateIT {
 

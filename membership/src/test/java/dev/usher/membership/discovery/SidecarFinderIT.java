@@ -10,10 +10,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Something other than Hazelcast listens on a sidecar's port for clients.
+@Tag("quick")
 class SidecarFinderIT {
 
     @ParameterizedTest(name = "{0}")

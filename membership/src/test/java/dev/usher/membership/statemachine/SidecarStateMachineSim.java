@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// After each schedule every sidecar can recover: timeouts end what hangs; without peers it accepts
 /// release, a newer configuration, undrain and enable; with its peers back it reports `HEALTHY` and can be
 /// drained.
+@Tag("full")
 class SidecarStateMachineSim {
 
     private static final int SCHEDULES = 10_000;

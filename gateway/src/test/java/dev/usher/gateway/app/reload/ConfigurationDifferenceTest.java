@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class ConfigurationDifferenceTest {
     }
 
     /// Whatever is added to the configuration later, a change of it must be applied or reported.
+    @Tag("full")
     @Test
     void noChangeOfAValueInTheReferenceFileGoesUnnoticed(@TempDir Path folder) throws IOException {
         ReferenceConfigFiles.fillCertificates(folder);

@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,6 +216,7 @@ class SourceFileWatcherTest {
         assertThat(inForce(denied)).containsExactly("10.0.0.1", "10.0.0.2");
     }
 
+    @Tag("full")
     @Test
     void aListThatHasLeftIsNotKeptToFallBackOnWhileItsFileNeverRests() throws IOException {
         // Each list counts with its repeated lines, so the third one leaves no room for the first.

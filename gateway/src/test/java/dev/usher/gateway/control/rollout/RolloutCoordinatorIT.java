@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How a coordinator tells a step of the database's clock from time that has passed.
+@Tag("quick")
 class RolloutCoordinatorIT {
     private static final Duration DAY = Duration.ofDays(1);
 

@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class DocumentedDefaultsTest {
         lines = Files.readAllLines(ReferenceConfigFiles.FOLDER.resolve("gateway.yaml"));
     }
 
+    @Tag("full")
     @Test
     void everyDocumentedDefaultMatchesTheCode() {
         var checked = 0;

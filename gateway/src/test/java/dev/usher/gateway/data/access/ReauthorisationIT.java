@@ -35,11 +35,13 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// When tokens, allow-lists or clusters change, uploads in flight are cut if they would be rejected now,
 /// and only then.
+@Tag("quick")
 @Timeout(20)
 class ReauthorisationIT {
 

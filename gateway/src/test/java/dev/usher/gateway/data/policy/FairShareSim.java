@@ -21,6 +21,7 @@ import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Two quiet tenants each send a tenth of the Directors' capacity, and others flood them.
+@Tag("full")
 class FairShareSim {
     private static final int SEEDS = 5;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The tenant `shop` floods two Directors with two tokens, beside the token `quiet`. The clock advances only between
 /// two requests.
+@Tag("quick")
 class FairShareIT {
     private static final String HELD = "over_fair_share";
     private static final String TAKEN = "taken";

@@ -38,11 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Fallbacks, routes by source and by Device, and waived tokens. Director `a` is in `eu-west`, and `b` in `standby`.
+@Tag("quick")
 class RoutingIT {
     private static final ClusterName STANDBY = new ClusterName("standby");
     static final String FALLBACK =

@@ -28,11 +28,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Weights, hashing and the circuit breaker with real requests, syslog messages and datagrams.
+@Tag("quick")
 class BalancingIT {
     @Test
     void requestsFollowTheWeightsAndTheirChange() throws IOException {

@@ -6,9 +6,11 @@ import dev.usher.gateway.app.cli.CommandFixture;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("quick")
 class StatusCommandIT extends CommandFixture {
     StatusCommandIT(@TempDir Path folder) {
         super(folder);

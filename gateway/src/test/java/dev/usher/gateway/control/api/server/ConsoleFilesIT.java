@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The console's files, and the compression of files and API responses.
+@Tag("quick")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleFilesIT {
 

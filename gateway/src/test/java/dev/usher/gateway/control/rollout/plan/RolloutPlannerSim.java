@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
 /// update without a finished drain, always an end or a reason for waiting, never a rollout that nobody wished for.
 /// No bad version passes, and no good one fails. Then breaks each rule, to show that the simulation would notice.
+@Tag("full")
 @Tag("simulations")
 class RolloutPlannerSim {
     private static final int SCHEDULES = 30_000;

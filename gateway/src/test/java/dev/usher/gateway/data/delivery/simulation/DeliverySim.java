@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs [DeliverySimulation] with many seeds. Then breaks each rule, to show that the simulation would notice.
+@Tag("full")
 class DeliverySim {
     @Test
     void twoThousandSchedulesKeepEveryPromise() {

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A UDP listener without a spool, whose Director of OTLP throttles some sources or leaves them unanswered.
+@Tag("full")
 class IsolatedSourcesTest {
     private static final int SOURCES = 8;
     private static final int NO_ANSWER = -1;
@@ -47,6 +49,8 @@ class IsolatedSourcesTest {
     }
 
     /// The throttled messages take most of the queue, and would not fit in separate batches for each source.
+    @Tag("soak")
+    @Tag("simulations")
     @ParameterizedTest
     @CsvSource({"1, 20", "5, 4"})
     void throttledSourcesKeepWhatFitsTheQueue(int throttled, int burst) {

@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Up to 2,000 Devices before a Director with a [RequestLimit]. No message is at fault, so the gateway has to keep up
 /// with a [PlainShipper].
+@Tag("soak")
+@Tag("simulations")
 class LimitedDirectorSim {
     /// The gateway needs some refusals to tell a limit from a Device's fault.
     private static final int LAG_MILLIS_MAX = 15_000;
@@ -76,8 +78,6 @@ class LimitedDirectorSim {
 
     @ParameterizedTest
     @CsvSource({"403, UDP_TO_TCP, 1, false", "403, TCP, 64, true", "503, UDP_TO_TCP, 1, true", "403, TCP, 64, false"})
-    @Tag("soak")
-    @Tag("simulations")
     void aBadLineIsFoundWithinTheLimit(int status, Transport transport, int eventLoops, boolean spool) {
         var fleet = new Fleet(transport, 1000, 200, eventLoops, spool);
         var run = startBehindFirewall(fleet, 25, status);
@@ -93,8 +93,6 @@ class LimitedDirectorSim {
     /// HAProxy's `deny` answers 403 both for a limit and for a rule on content. Every tenth second has a bad line.
     @ParameterizedTest
     @ValueSource(ints = {403, 429})
-    @Tag("soak")
-    @Tag("simulations")
     void aFirewallBehindALimitThatCountsRefusalsCostsNoValidMessage(int refusal) {
         var limit = RequestLimit.ofWindow(Kind.WEIGHTED_WINDOW, 20, 10);
         var run = start(new Fleet(Transport.TCP, 300, 20, 2, false), new Store(limit, refusal, 204, 5, Outage.NONE));
@@ -232,8 +230,6 @@ class LimitedDirectorSim {
     /// A plain shipper would repeat its first full batch for ever.
     @ParameterizedTest
     @CsvSource({"UDP_TO_TCP, 200, false, 5000", "TCP, 200, true, 20000", "TCP, 3, true, 5000"})
-    @Tag("soak")
-    @Tag("simulations")
     void aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch(
             Transport transport, int devices, boolean spool, int outageMillis) {
         var fleet = new Fleet(transport, devices, 200, 1, spool);
@@ -251,8 +247,6 @@ class LimitedDirectorSim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void theSameInManySchedules() {
         simulate(Integer.getInteger("limit.schedules", 300));
     }
@@ -273,8 +267,6 @@ class LimitedDirectorSim {
 
     @ParameterizedTest
     @CsvSource({"403, 100", "500, 20"})
-    @Tag("soak")
-    @Tag("simulations")
     void aLimitMayAnswerWithAnyStatusInManySchedules(int status, int schedules) {
         for (int seed = 0; seed < schedules; seed++) {
             auditSchedule(seed, store -> store.refusingWith(status));
@@ -310,8 +302,6 @@ class LimitedDirectorSim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void theGatewayPassesWindowsThatCountRefusedRequestsInManySchedules() {
         IntStream.range(0, Integer.getInteger("window.schedules", 60))
                 .forEach(seed -> oneScheduleWithAWindow(seed, store -> store));

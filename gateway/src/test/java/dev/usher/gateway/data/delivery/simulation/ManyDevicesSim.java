@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Refusals with more Devices than a Director gets exports at a time, so that they also wait for their turns.
+@Tag("full")
 class ManyDevicesSim {
     private static final int DEVICES = 12;
     private static final List<Integer> ANSWERS = List.of(0, 400, 403, 429, 500, 502, 503);

@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// More Devices are refused than a spool has queues of single Devices for, as at Loki's limit of streams.
+@Tag("soak")
+@Tag("simulations")
 class ManyThrottledDevicesTest {
     private static final int HEALTHY = 4;
     private static final int DEVICES = 80;

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A Director of OTLP that takes one request a second, of any size, as a Collector does whose queue is full.
+@Tag("full")
 class OverloadedDirectorTest {
     private long nextRoomMillis;
     private int intervalMillis = 1000;

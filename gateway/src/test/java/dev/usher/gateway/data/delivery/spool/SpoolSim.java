@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [SpoolSimulation] with many seeds.
+@Tag("full")
 @Tag("simulations")
 class SpoolSim {
     @Test

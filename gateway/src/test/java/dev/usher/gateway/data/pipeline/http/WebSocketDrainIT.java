@@ -26,11 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A Director is drained while it is behind with reading a WebSocket. It acknowledges each message, so it would lose
 /// the rest if the gateway closed the connection.
+@Tag("quick")
 @Timeout(30)
 class WebSocketDrainIT {
 

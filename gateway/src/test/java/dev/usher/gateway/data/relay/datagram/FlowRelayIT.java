@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Exporters, and the templates that Directors get of them. The hash gives the router to `b`.
+@Tag("quick")
 class FlowRelayIT extends UdpFixture {
     private static final String TEMPLATE = set(2, "0100 0001 0008 0004");
     private static final String CHANGED = set(2, "0100 0001 000c 0004");

@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Datagrams, their sizes and addresses, and replies, while all Directors are healthy.
+@Tag("quick")
 class UdpRelayIT extends UdpFixture {
     @Test
     void withoutSessionsTheDirectorsTakeTurns() {

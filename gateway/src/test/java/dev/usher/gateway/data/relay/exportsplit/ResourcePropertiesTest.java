@@ -21,12 +21,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Holds the split by resource against the official protobuf classes, which make the exports from their descriptors
 /// and say what each part must be.
+@Tag("full")
 class ResourcePropertiesTest {
     private static final List<List<String>> NAMES =
             List.of(List.of(), List.of("service.name"), List.of("a", "7", "service.name"));

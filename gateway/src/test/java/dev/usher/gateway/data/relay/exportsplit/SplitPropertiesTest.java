@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Compares the parts with the original as the official classes or Jackson read them, with any compression, part size,
 /// step size and pieces of the body.
+@Tag("full")
 class SplitPropertiesTest {
 
     @ParameterizedTest

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// HTTP/2 from clients, on the port that also takes HTTP/1.1.
+@Tag("quick")
 @Timeout(20)
 class Http2IT {
 

@@ -17,10 +17,12 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// HTTP/2 to Directors, whose part the test plays.
+@Tag("quick")
 @Timeout(20)
 class Http2UpstreamIT {
 

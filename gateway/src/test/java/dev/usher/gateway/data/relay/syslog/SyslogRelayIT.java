@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The Device's side of a syslog connection: its queue, its end, and what is done to its messages.
+@Tag("quick")
 class SyslogRelayIT {
     private static final String DISCARDED_BYTES = "usher_frames_discarded_bytes_total{listener=\"agents\"} ";
 

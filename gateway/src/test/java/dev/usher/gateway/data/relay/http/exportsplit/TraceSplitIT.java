@@ -30,11 +30,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What healthy Directors get of trace exports, and what senders get for exports that cannot be split.
+@Tag("quick")
 class TraceSplitIT {
     static final String BALANCING = "balancing: {policy: consistent_hash, hash_on: trace_id}";
 
