@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the examples of the README, of both tutorials and of Production. In the tutorials nothing is changed but
 /// ports: `sh` is pasted into a shell, and `text` is part of what the block before printed. `yaml` is the gateway's
 /// whole file, or entries that the reader adds to it, or the configuration of an exporter of the OpenTelemetry SDK.
+@Tag("soak")
 @Order(1)
 @Tag("peers")
 class GuideIT {
@@ -156,7 +157,6 @@ class GuideIT {
     }
 
     @Test
-    @Tag("soak")
     void everyBlockOfTheClusterTutorialWorksAcrossRestores() throws IOException {
         try (var _ = new ShellPostgresql(databaseFolder, Integer.parseInt(withFreePorts("5432")));
                 var shell = newShell()) {

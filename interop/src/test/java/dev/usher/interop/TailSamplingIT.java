@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Traces of the OpenTelemetry SDKs pass through two gateways, and each reaches one of eight receivers whole.
+@Tag("soak")
 @Tag("peers")
 @Isolated
 class TailSamplingIT {
@@ -90,7 +91,6 @@ class TailSamplingIT {
     }
 
     @Test
-    @Tag("soak")
     void aMillionTracesStayWhole() throws IOException {
         run(Integer.getInteger("tail.traces", 1_000_000));
     }
@@ -225,7 +225,6 @@ class TailSamplingIT {
 
     /// [PackagedGateway] gives a gateway a heap of 256 MiB, and fails if its log has an error.
     @Test
-    @Tag("soak")
     void aSmallHeapOutlastsManyHugeExportsAtOnce() throws IOException {
         start(RECEIVERS, 1);
         var gzip = new ByteArrayOutputStream();

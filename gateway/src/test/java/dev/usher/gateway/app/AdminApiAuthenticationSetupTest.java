@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Login of the first user, whose password hash is in the store, after an outage of the store.
+@Tag("full")
 class AdminApiAuthenticationSetupTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

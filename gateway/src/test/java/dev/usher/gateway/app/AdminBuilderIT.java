@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("soak")
 class AdminBuilderIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -123,7 +123,6 @@ class AdminBuilderIT {
     }
 
     @Test
-    @Tag("soak")
     void aWrongHttp2PrefaceIsNotLogged() throws IOException {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         try (var gateway = gateway()) {
@@ -145,7 +144,6 @@ class AdminBuilderIT {
 
     /// Their responses together are several times the memory of this gateway.
     @Test
-    @Tag("soak")
     void clientsThatPipelineWithoutReadingLeaveMemoryForOthers() throws IOException {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         var request = "GET /assets/main.js HTTP/1.1\r\nHost: a\r\n";

@@ -28,10 +28,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Outages of the store while sidecars of a managed, declared cluster are to be served.
+@Tag("quick")
 class ControlChannelLifecycleIT {
 
     private final FakeTicker time = new FakeTicker();

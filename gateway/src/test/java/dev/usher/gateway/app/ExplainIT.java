@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `explain` against what clients of a gateway process have seen.
+@Tag("soak")
 class ExplainIT {
     private static final int REQUESTS = 4_000;
     private static final List<String> TOKENS = List.of("good", "other", "expired", "elsewhere");
@@ -62,13 +63,11 @@ class ExplainIT {
     }
 
     /// The configuration changes on the way, so only what was recorded at the time can be right.
-    @Tag("full")
     @Test
     void everyRefusalAndEveryChoiceIsExplainedAsItHappened() throws IOException {
         explainAll(REQUESTS / 5);
     }
 
-    @Tag("soak")
     @Test
     void aFullHistoryIsExplainedAsItHappened() throws IOException {
         explainAll(REQUESTS);

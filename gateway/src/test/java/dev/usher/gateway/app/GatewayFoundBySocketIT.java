@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs commands without a login. The gateway and the commands share a private folder for temporary files, so that the
 /// commands find no other gateway's socket.
+@Tag("soak")
 class GatewayFoundBySocketIT {
     private final Path folder;
     private final List<String> flags;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Listeners that come, go, move and change while a gateway process runs.
+@Tag("soak")
 class ListenerReloadIT {
     private final Path folder;
     private final EdgeGateway gateway;
@@ -99,7 +100,6 @@ class ListenerReloadIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aChangeThatCannotBeBoundChangesNothing() throws IOException {
         gateway.start("", "", http("stable", stable));
@@ -119,9 +119,7 @@ class ListenerReloadIT {
         }
     }
 
-    @Tag("full")
     @Test
-    @Tag("soak")
     void anAddressThatStaysLosesNothingWhateverHappensToItsListener() throws IOException {
         var udp = "name: udp-a, protocol: udp, address: '127.0.0.1:" + first + "', session: source,"
                 + " target: {cluster: one, service: udp}";
@@ -155,7 +153,6 @@ class ListenerReloadIT {
         }
     }
 
-    @Tag("full")
     @Test
     void aConnectionFromBeforeClientCertificatesDoesNotPassWithoutOne() throws IOException {
         var authority = new TestCertificates();
@@ -176,7 +173,6 @@ class ListenerReloadIT {
     }
 
     /// As certbot does it: new files in an archive, then one symbolic link after the other.
-    @Tag("full")
     @Test
     void aCertificateIsRenewedUnderLoadAndNothingIsLost() throws IOException {
         var authority = new TestCertificates();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs gateways and commands as two ordinary users, with an ordinary limit of open files.
-@Tag("full")
+@Tag("soak")
 class OneLineStartIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -89,7 +89,6 @@ class OneLineStartIT {
     }
 
     @Test
-    @Tag("soak")
     @Tag("control")
     void aGatewayWithPrivateTemporaryFilesAdvisesALogin() {
         var line = "gateway --health-check none --admin 127.0.0.1:0 --listen 127.0.0.1:0 --to 127.0.0.1:1";

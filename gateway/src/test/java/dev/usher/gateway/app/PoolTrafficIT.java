@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("soak")
 class PoolTrafficIT {
     private static final String POOL = "/api/v1/clusters/main";
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -28,11 +28,13 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class UsherTest {
 
     private static final Path MINIMAL = Path.of("..", "config", "minimal.yaml");

@@ -20,12 +20,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the package rules: imports, libraries, cycles, clocks and sleeping. Each rule is also run on the
 /// classes in `bad`, which break it.
+@Tag("full")
 class ArchitectureTest {
 
     private static final String ROOT = "dev.usher.";

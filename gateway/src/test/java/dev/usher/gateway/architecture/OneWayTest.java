@@ -16,10 +16,12 @@ import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The order of the stages, the choice of a Director and the entry of the access log each stand in one place, so that
 /// no protocol, and not `explain`, can drift from the others.
+@Tag("full")
 class OneWayTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -34,7 +34,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /// Tests what Helm makes of the chart with `store.enabled=false`. `docker/kubernetes/test/check` runs it on a node.
-@Tag("full")
+@Tag("soak")
 class HelmChartWithoutStoreIT {
     private static final String REQUIRED_VALUES =
             "{store: {enabled: false}, directors: {enabled: false}, pool: {discover: collectors.monitoring.svc}}";

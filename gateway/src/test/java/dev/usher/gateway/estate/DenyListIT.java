@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests deny lists and files of sources in a whole gateway.
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DenyListIT {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");

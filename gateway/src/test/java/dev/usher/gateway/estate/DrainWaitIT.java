@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `usher drain --wait` asks a process that has no traffic, while another one has a request in flight.
+@Tag("soak")
 class DrainWaitIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -50,7 +51,6 @@ class DrainWaitIT {
     }
 
     @Test
-    @Tag("full")
     void itWaitsForTheOtherGatewayOfTheStore() throws Exception {
         var store = postgresql();
         var busy = start("busy", busyPort, store);
@@ -69,7 +69,6 @@ class DrainWaitIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "store: {}"})
-    @Tag("soak")
     @Tag("upgrades")
     void itWaitsForAProcessThatWasReplacedTwoTakeoversAgo(String store) throws Exception {
         var first = start("busy", busyPort, store).awaitReady();
@@ -82,7 +81,6 @@ class DrainWaitIT {
     }
 
     @Test
-    @Tag("soak")
     @Tag("upgrades")
     void itWaitsForAReplacedProcessOfTheOtherGateway() throws Exception {
         var store = postgresql();
@@ -95,7 +93,6 @@ class DrainWaitIT {
     }
 
     @Test
-    @Tag("soak")
     @Tag("upgrades")
     void itWaitsForAReplacedProcessOfTheLastRelease() throws Exception {
         var store = postgresql();
@@ -112,7 +109,6 @@ class DrainWaitIT {
     }
 
     @Test
-    @Tag("soak")
     @Tag("upgrades")
     void withoutAStoreADrainOutlastsATakeover() throws Exception {
         var first = start("busy", busyPort, "").awaitReady();

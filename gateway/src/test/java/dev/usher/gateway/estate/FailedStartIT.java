@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A start that fails ends the process with one line. A damaged class file causes an `Error` where it is first used.
-@Tag("full")
+@Tag("soak")
 class FailedStartIT {
     @TempDir
     private Path folder;
@@ -27,7 +27,6 @@ class FailedStartIT {
     }
 
     @Test
-    @Tag("soak")
     void anErrorWhileTheSidecarJoins() throws IOException {
         assertSidecarEnds("com/hazelcast/core/Hazelcast");
     }
@@ -43,7 +42,6 @@ class FailedStartIT {
     }
 
     @ParameterizedTest
-    @Tag("soak")
     @ValueSource(
             strings = {
                 "dev/usher/gateway/data/relay/datagram/DatagramReader",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Starts a command as cron does, from a checkout whose path is not ASCII, and passes it a file in that folder.
-@Tag("full")
+@Tag("soak")
 class LauncherLocaleIT {
 
     /// The shell makes and removes the folder, since this test may have no locale either.

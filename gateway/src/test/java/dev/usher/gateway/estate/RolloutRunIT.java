@@ -22,11 +22,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `usher rollout run` at one gateway without a store. Each test has a pool of its own.
+@Tag("soak")
+@Tag("rollouts")
 @Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolloutRunIT {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests gateways that start while their store is unreachable: they serve the store copy.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 class StoreOutageIT {
 
@@ -49,7 +49,6 @@ class StoreOutageIT {
     }
 
     @Test
-    @Tag("soak")
     void theStoreCopyIsServedWhileAnotherProcessLocksTheSqliteFile() throws IOException {
         var file = folder.resolve("usher.db");
         Files.writeString(folder.resolve("usher.db.key"), StoreEditor.SECRET_KEY);
@@ -135,7 +134,6 @@ class StoreOutageIT {
 
     /// Until the backup is restored the database is empty, which must not be taken for the current state.
     @Test
-    @Tag("soak")
     void theStoreCopyIsServedUntilABackupIsRestored() throws Exception {
         try (var server = TestPostgresql.start()) {
             var database = server.createDatabase();

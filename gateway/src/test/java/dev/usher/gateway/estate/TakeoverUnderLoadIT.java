@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Replaces a gateway process again and again, while clients of each protocol send and never try twice.
-@Tag("full")
+@Tag("soak")
 @Tag("upgrades")
 class TakeoverUnderLoadIT {
 
@@ -37,7 +37,6 @@ class TakeoverUnderLoadIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @Tag("soak")
     @Test
     void fiveUpgradesFailNoRequest() throws Exception {
         upgrade(ReplaceableGateway::takeOver, 5);

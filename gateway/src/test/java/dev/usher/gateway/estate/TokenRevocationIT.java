@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests creation, revocation and expiry of tokens on two gateways that share a PostgreSQL store.
-@Tag("full")
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokenRevocationIT {
 
@@ -175,7 +175,6 @@ class TokenRevocationIT {
     }
 
     @Test
-    @Tag("soak")
     void aGatewayThatDoesNotConfirmARevocationIsNamed() {
         var token = editor.createToken("local", "hanging");
         var value = Objects.requireNonNull(token.value());
@@ -196,7 +195,6 @@ class TokenRevocationIT {
     }
 
     @Test
-    @Tag("soak")
     void anExpiredTokenIsRejectedAndItsStreamsAreClosed() throws IOException {
         var value = TokenValue.generate(new SecureRandom());
         long expires = ticker.epochMillis() + Duration.ofSeconds(15).toMillis();

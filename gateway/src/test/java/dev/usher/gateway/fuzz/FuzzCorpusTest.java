@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Replays the inputs that `bin/fuzz` has kept for each fuzz target of this package.
+@Tag("full")
 class FuzzCorpusTest {
     static List<String> targets() throws IOException {
         try (var files = Files.list(Path.of("src/test/java/dev/usher/gateway/fuzz"))) {

@@ -29,8 +29,8 @@ class AlertRulesTest {
             alerts.stream().map(alert -> alert.getString("alert")).toList();
     private final String page = MonitoringFiles.read(Path.of("..", RUNBOOKS));
 
+    @Tag("soak")
     @Test
-    @Tag("full")
     void promtoolPassesTheUnitTests(@TempDir Path folder) {
         assertThat(ExternalProgram.run(folder, "promtool", "test", "rules", MonitoringFiles.ALERT_TESTS.toString()))
                 .contains("SUCCESS");

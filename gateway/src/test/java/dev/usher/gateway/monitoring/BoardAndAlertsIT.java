@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the queries of the board and the alerts in a real Prometheus, beside a real gateway under load.
-@Tag("full")
+@Tag("soak")
 class BoardAndAlertsIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");

@@ -23,9 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Changes rows beneath a running gateway as a newer version would, with values that this one does not know.
+@Tag("soak")
+@Tag("upgrades")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-@Tag("full")
 class NewerRowsIT {
 
     private static final List<String> TABLES = List.of("director", "cluster", "member", "token", "device");

@@ -15,12 +15,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Opens the `data_dir` of each release's gateway without a store, which had incidents of all kinds and was killed
 /// twice.
+@Tag("soak")
+@Tag("upgrades")
 class ReleasedIncidentsIT {
 
     private final List<LogRecord> records = new CopyOnWriteArrayList<>();

@@ -28,12 +28,15 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Opens the spools in which each release has left messages aside, in the queues of single Devices, and in a shared
 /// one.
+@Tag("soak")
+@Tag("upgrades")
 class ReleasedSideQueuesIT {
 
     private record Line(Map<String, String> resource, String text) {

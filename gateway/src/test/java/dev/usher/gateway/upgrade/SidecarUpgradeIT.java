@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Gateways and sidecars of the last release together with those of the code under test.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 @Tag("upgrades")
 class SidecarUpgradeIT {
@@ -48,7 +48,6 @@ class SidecarUpgradeIT {
     }
 
     /// Takes the steps of `docs/operate/upgrading.md`, one process at a time.
-    @Tag("soak")
     @ParameterizedTest
     @EnumSource
     void twoGatewaysOnPostgresqlAndThreeSidecarsAreUpgradedAndGoBackUnderLoad(ClusterKind kind) throws Exception {
@@ -74,7 +73,6 @@ class SidecarUpgradeIT {
         }
     }
 
-    @Tag("soak")
     @Test
     void aGatewayOfTheLastReleaseControlsASidecarThatWasUpgradedFirst() {
         try (var estate = new MixedSidecarEstate(folder, ClusterKind.MANAGED_TLS)) {

@@ -29,10 +29,13 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A night that gets worse step by step. One look at the Overview and one `usher status` must tell what happens. The
 /// time until each look is printed, and its pictures are saved in `target/screenshots`.
+@Tag("soak")
+@Tag("peers")
 class ConsoleOverviewIT extends BrowserTestCase {
 
     private final int port = FreePorts.reserveConsecutive(5);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /// Follows findings to their remedies with nothing but the Overview. Each test has a gateway of its own, because a
 /// finding stays for a minute. The pictures are saved in `target/screenshots`.
+@Tag("soak")
+@Tag("peers")
 class ConsoleRemediesIT extends BrowserTestCase {
     private static final String OPEN = "{\"tokens\": {\"enabled\": false}}";
 
@@ -83,7 +85,6 @@ class ConsoleRemediesIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void changesOfTheAllowListAndOfTheNeedForTokensAreReverted() {
         createMain("""
                 {"tokens": {"enabled": false}, "restriction": {"enabled": true, "sources": ["127.0.0.0/8", "10.0.0.1"]}}""");
@@ -107,7 +108,6 @@ class ConsoleRemediesIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void whatAnOperatorHasTakenOutReturnsByOneButton() {
         var names = createMain("{\"tokens\": {\"enabled\": true}}");
         var created = own.api().post("/clusters/main/tokens", "{\"name\": \"agents\", \"expires\": \"1_month\"}");
@@ -140,7 +140,6 @@ class ConsoleRemediesIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void fairSharesAreTurnedOnAndTheClusterShowsWhoIsHeldBack() {
         createMain("{\"tokens\": {\"enabled\": true}}");
         var heavy = tokenOf("heavy", "<b>acme</b>");
@@ -172,7 +171,6 @@ class ConsoleRemediesIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void aRolloutAsksForNothing() throws IOException {
         try (var fleet = new DirectorFleet(own)) {
             fleet.cluster("north");

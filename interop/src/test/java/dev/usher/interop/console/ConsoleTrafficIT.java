@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Health and traffic of running Directors, in lists and details.
+@Tag("soak")
+@Tag("peers")
 class ConsoleTrafficIT extends BrowserTestCase {
 
     @Test
-    @Tag("soak")
     void aDegradedClusterComesFirstButNoRowJumps() {
         fleet().cluster("calm");
         var directors = fleet().cluster("shaky");

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Adds, changes and deletes Directors and Devices in the console.
+@Tag("soak")
+@Tag("peers")
 class DirectorAndDeviceFormsIT extends BrowserTestCase {
 
     @Test
@@ -100,7 +102,6 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void directorsOfAClusterGetItsChangesAndCanOnlyBeDrained() {
         fleet().cluster("busy");
         var form = new FormPage(open("/clusters/busy"));

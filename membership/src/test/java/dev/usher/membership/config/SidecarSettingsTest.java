@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -179,6 +180,7 @@ class SidecarSettingsTest {
                 .hasMessageContaining("cluster.tls.also_trusted: unreadable (expected: certificates in PEM)");
     }
 
+    @Tag("full")
     @Test
     void tlsNeedsNeitherLoopbackNorASecondPort() {
         var keys = TestMeshAuthority.selfSigned("CN=cluster", "RSA");

@@ -7,8 +7,10 @@ import dev.usher.foundation.time.Ticker;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class MeshPemTest {
 
     private static final Instant PAST = Instant.parse("2020-01-01T00:00:00Z");

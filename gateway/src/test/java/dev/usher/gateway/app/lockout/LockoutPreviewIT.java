@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Previews at one gateway. No test leaves a change behind, so they share the gateway and its senders.
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LockoutPreviewIT {
     private static final String ISSUER = "https://issuer.example";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("full")
+@Tag("soak")
 class IdleFootprintIT {
 
     private static final String OPTIONAL_LIBRARIES = "com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql)";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("soak")
 class ConfigurationReloaderIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -131,7 +132,6 @@ class ConfigurationReloaderIT {
         }
     }
 
-    @Tag("full")
     @Test
     void everyWayToChangeTheFileIsDetected() throws IOException {
         try (var gateway = start()) {
@@ -150,9 +150,7 @@ class ConfigurationReloaderIT {
         }
     }
 
-    @Tag("full")
     @Test
-    @Tag("soak")
     void trafficHistorySurvivesAReload() throws IOException {
         try (var gateway = start();
                 var upload = new Socket(InetAddress.ofLiteral("127.0.0.1"), agents)) {

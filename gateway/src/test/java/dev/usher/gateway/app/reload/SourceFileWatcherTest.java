@@ -216,7 +216,7 @@ class SourceFileWatcherTest {
         assertThat(inForce(denied)).containsExactly("10.0.0.1", "10.0.0.2");
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Test
     void aListThatHasLeftIsNotKeptToFallBackOnWhileItsFileNeverRests() throws IOException {
         // Each list counts with its repeated lines, so the third one leaves no room for the first.

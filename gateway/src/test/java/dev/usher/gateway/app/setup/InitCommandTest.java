@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class InitCommandTest {
     private static final String HTTP =
             "--to 192.0.2.11:4318,192.0.2.12:4318 --host usher.example.com --allow 10.0.0.0/8";
@@ -270,7 +271,6 @@ class InitCommandTest {
     }
 
     @Test
-    @Tag("full")
     void anEncryptedKeyIsRefusedWithTheCommandThatDecryptsIt() throws IOException, InterruptedException {
         var own = ownCertificate();
         var key = own.resolve("encrypted.key").toString();

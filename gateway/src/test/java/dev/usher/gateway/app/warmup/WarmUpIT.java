@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("soak")
 @Tag("upgrades")
 class WarmUpIT {
 
@@ -63,7 +64,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
     void aGatewayWarmsItsOwnProtocolsAndKeepsNoTraceOfIt() throws IOException {
         var temporary = Files.createDirectory(folder.resolve("tmp"));
 
@@ -81,7 +81,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void withoutAStartUpCacheTheFirstReadinessProbeFindsItsClassesLoaded() throws IOException {
         var log = folder.resolve("classes.log");
 
@@ -98,7 +97,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void withoutAnotherGatewayNothingIsWarmed() {
         peer.answerWith("");
 
@@ -111,7 +109,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void theWarmUpOfATakeoverEndsWithThePredecessor() throws IOException {
         peer.close();
         var temporary = Files.createDirectory(folder.resolve("tmp"));
@@ -136,7 +133,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void aSuccessorStartsWhenAStoppingPredecessorHasFreedItsPorts() throws IOException {
         peer.close();
 
@@ -156,7 +152,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void aGatewayStartsWithTheFileAsItIsAfterTheWarmUp() throws IOException {
         try (var gateway = start(folder, ", warm_up_limit: 2m")) {
             Eventually.holds("the warm-up runs", LIMIT, () -> hasWarmUpFolder(folder));
@@ -171,7 +166,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void sigtermEndsTheWarmUpAndTheStart() throws IOException {
         var temporary = Files.createDirectory(folder.resolve("tmp"));
         try (var gateway = start(temporary, "")) {
@@ -186,7 +180,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
     void aGatewayStartsAlthoughItsWarmUpFails() throws IOException {
         // Netty would create a temporary folder that is only missing.
         var impossible = Files.createFile(folder.resolve("file")).resolve("tmp");
@@ -198,7 +191,6 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
     void theSettingTurnsItOff() {
         try (var gateway = start(folder, ", warm_up: false").awaitReady()) {
             awaitStartLine(gateway);

@@ -36,9 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sends hostile names, query values, cursors, paths and headers: they must find nothing else, change
 /// nothing, and be rejected or matched literally.
+@Tag("soak")
 @Isolated("captures the log of the whole JVM")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("full")
 class HostileInputIT {
 
     private static final ActivityLogEntry.Query NEWEST = new ActivityLogEntry.Query(

@@ -7,8 +7,10 @@ import dev.usher.gateway.core.model.PasswordHash;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class Argon2Test {
 
     /// Output of the reference implementation in C for the same password and salt.

@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
+@Tag("soak")
+@Tag("rollouts")
 @ResourceLock("log of the control channel")
-@Tag("full")
 class DirectivesIT {
 
     private static final DirectorName DIRECTOR = new DirectorName("director-1");
@@ -196,7 +197,6 @@ class DirectivesIT {
     }
 
     @Test
-    @Tag("soak")
     void aSidecarThatDoesNotReadIsDisconnected() {
         var identity = connected(control).readAndClose(RecordingSidecar::identity);
         control.awaitNotConnected("director-1");

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-@Tag("quick")
 @ResourceLock("log of the control channel")
 class EnrolmentIT {
 

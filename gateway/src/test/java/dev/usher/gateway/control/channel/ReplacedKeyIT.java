@@ -6,9 +6,11 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.protocol.EnrolledKeys;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("soak")
 class ReplacedKeyIT {
     private static final String DIRECTOR = "director-1";
 

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
+@Tag("soak")
+@Tag("control")
 @Isolated("asserts time limits")
-@Tag("full")
 class SidecarStatusIT {
 
     private static final String LOGGER = "dev.usher.gateway.control.channel";
@@ -82,8 +83,6 @@ class SidecarStatusIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("control")
     void aSidecarReconnectsAfterAGatewayRestart() {
         try (var sidecar = RecordingSidecar.of("director-1", folder, control.newEnrolmentKey("director-1"), control)) {
             sidecar.awaitConnected(control);
@@ -101,8 +100,6 @@ class SidecarStatusIT {
 
     /// The threads of a sidecar may end before its connection is closed; only some runs would show that.
     @Test
-    @Tag("soak")
-    @Tag("control")
     void aSidecarThatStopsLogsNoError() {
         var key = control.newEnrolmentKey("director-1");
         try (var errors = CapturedWarnings.of("io.netty")) {
@@ -191,8 +188,6 @@ class SidecarStatusIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("control")
     void aStreamWithoutHelloTimesOut() {
         try (var client = new MisbehavingSidecar(control, enrol("director-1"))) {
             client.send(FromSidecar.getDefaultInstance());
@@ -267,8 +262,6 @@ class SidecarStatusIT {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("control")
     void aStreamAboveTheLimitIsRejectedUntilAnotherEnds() {
         control.close();
         control = TestControlChannel.openWithStreamLimit(folder, "narrow", 2);

@@ -23,8 +23,10 @@ import java.security.KeyPair;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ClusterTlsTest {
 
     private static final ClusterName EU = new ClusterName("eu-west");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A gateway process whose pools follow a real name server.
-@Tag("full")
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // Set before all tests.
 @Order(1)
@@ -148,7 +148,6 @@ class DiscoveryIT {
     }
 
     @Test
-    @Tag("soak")
     void aTakeoverIsRefusedWhileOnlyFormerDirectorsServeAPool() {
         var api = gateway.adminApi();
         var created = api.post(CLUSTERS, "{\"name\": \"typo\", \"directors\": [\"127.0.8.1:" + fleet.httpPort + "\"]}");
@@ -282,7 +281,6 @@ class DiscoveryIT {
     }
 
     @Test
-    @Tag("soak")
     @Timeout(600)
     void twoMinutesWithoutAGoodAnswerFailNothing() throws Exception {
         scale(1, 2);
@@ -300,7 +298,6 @@ class DiscoveryIT {
     }
 
     @Test
-    @Tag("soak")
     @Timeout(300)
     void theDrainOfADirectorThatHasLeftIsForgotten() throws IOException {
         scale(1, 3);
@@ -319,7 +316,6 @@ class DiscoveryIT {
     }
 
     @Test
-    @Tag("soak")
     void aTakeoverWhileDnsIsAwayKeepsTheDirectors() throws Exception {
         scale(1, 2);
         dns.serve("");
@@ -335,7 +331,6 @@ class DiscoveryIT {
     }
 
     @Test
-    @Tag("soak")
     @Timeout(900)
     void manyChangesLeaveNoSocketAndNoSeries() throws Exception {
         try (var _ = fleet.send(agents, devices)) {

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Members are numbers here, and a look-up happens every 5 s.
+@Tag("full")
 class PoolMembersTest {
     private static final Duration REFRESH = Duration.ofSeconds(5);
 

@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Two coordinators on one store judge the first step of a rollout. The Directors' ports are real; sidecars, health
 /// checks and traffic are scripted.
+@Tag("soak")
+@Tag("rollouts")
 class JudgedByAllGatewaysIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final DirectorName TARGET = ClusterFixtures.director(1);

@@ -22,12 +22,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Forged, replayed and malformed entries in the roster of a cluster with TLS do not change a Director's
 /// state; only its own sidecar's new reports do.
+@Tag("full")
 class ForgedRosterEntryTest {
 
     private static final String CLUSTER = "eu-west";

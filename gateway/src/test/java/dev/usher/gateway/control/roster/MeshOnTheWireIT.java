@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs three sidecars in a network namespace of their own, captures their traffic, and checks from outside
 /// which ports are reachable. Needs root, iproute2 and tshark.
-@Tag("full")
+@Tag("soak")
 class MeshOnTheWireIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Reads random tables, in which every address is unique and has a known line.
+@Tag("full")
 class GeneratedTablesTest {
     private static final int RUNS = 3_000;
     private static final List<String> HEADINGS = List.of(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class SourceListReaderTest {
                 .hasMessageStartingWith("line 1: too long");
     }
 
+    @Tag("full")
     @Test
     void aFileHasALimit(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("list"), "10.0.0.1\n".repeat(SourceFile.SOURCES_MAX + 1));

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Connections, sessions and queues outlive the snapshot that admitted them, and must not keep its lists in memory.
+@Tag("soak")
 class ReplacedListsIT {
     private static final String SYSLOG = "protocol: tcp, framing: lf";
     private static final String SPOOL = ", spool: {size: 64MiB}";

@@ -13,11 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Balancing over up to 64 Directors, whose indexes change.
+@Tag("full")
 class LargePoolTest {
     private static final int KEYS = 1 << 16;
 

@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class RebalancePlannerTest {
     @Test
     void aReturnEvensTheLoadAtThePaceWithoutNeedlessMoves() {

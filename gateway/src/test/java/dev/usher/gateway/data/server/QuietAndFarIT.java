@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each protocol at its defaults, with 64 event loops, after a minute of silence, and with sender and Director each
 /// 200 ms away.
+@Tag("soak")
 @Order(1)
 @Timeout(60)
 class QuietAndFarIT {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Peers with other keys than P-256, among them those that BoringSSL does not ask for by default.
+@Tag("soak")
 class PeerKeyTypesIT {
     private final TestCertificates authority = new TestCertificates();
 
@@ -65,7 +66,6 @@ class PeerKeyTypesIT {
 
     /// Otherwise an event loop would read it, while the others wait.
     @Test
-    @Tag("full")
     void theLibraryIsReadBeforeTheFirstConnectionToADirector() throws IOException {
         var ports = new LocalPorts();
         var log = folder.resolve("classes.log");

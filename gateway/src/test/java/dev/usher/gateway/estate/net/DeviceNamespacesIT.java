@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests TCP listeners with Device, gateway and Director each in a network namespace: which source the Director sees,
 /// and what happens when packets do not arrive.
-@Tag("full")
+@Tag("soak")
 class DeviceNamespacesIT {
     private static final String DEVICE = "device";
     private static final String GATEWAY = "gateway";

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests rollouts of five Directors behind two gateways on PostgreSQL: a plain one, and the most important faults.
-@Tag("full")
+@Tag("soak")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("rollouts")
 @Isolated("loads the machine")
@@ -77,14 +77,12 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void aFailingDriverIsRolledBackAndItsOutputIsKept() {
         assertRolledBack("echo no space; exit 1", "no space");
     }
 
     @ParameterizedTest
     @CsvSource({"echo hanging; sleep 300, hanging", "yes flood | head -c 50M; exit 2, flood"})
-    @Tag("soak")
     void aHangingOrFloodingDriverIsRolledBackAndItsOutputIsKept(String fault, String output) {
         assertRolledBack(fault, output);
     }
@@ -106,7 +104,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void successorsContinueAfterAFrozenAndAfterAKilledCoordinator() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
@@ -131,7 +128,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void aDrainWaitsForTheRequestsOfAGatewayProcessThatWasReplaced() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             var gateway = estate.gateways().getFirst();
@@ -153,7 +149,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void aTargetThatIsCutOffFinishesAloneAndAKilledSidecarContinues() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
@@ -180,7 +175,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void directorsThatDieDuringADrainAreWaitedFor() throws IOException {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();
@@ -211,7 +205,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void aGatewayThatLostOnlyItsStoreIsStillHeard() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdInstallations().start();
@@ -237,7 +230,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void pauseCancelsADrainAbortTakesOneDirectorBackAndUndoAll() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("soak")
 class ObjectCommandsIT extends CommandFixture {
 
     ObjectCommandsIT(@TempDir Path folder) {
@@ -150,7 +151,6 @@ class ObjectCommandsIT extends CommandFixture {
     }
 
     /// Types into an interactive shell on a pseudo terminal.
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({"bash, bash --norc, true", "zsh, zsh -f, autoload compinit; compinit -uD"})
     void theTabKeyCompletesInARealShell(String shell, String start, String setup) throws Exception {

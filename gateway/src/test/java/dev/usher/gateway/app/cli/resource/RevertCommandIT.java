@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("soak")
 class RevertCommandIT extends CommandFixture {
 
     RevertCommandIT(@TempDir Path folder) {
@@ -25,7 +26,6 @@ class RevertCommandIT extends CommandFixture {
     }
 
     @Test
-    @Tag("soak")
     void manyChangesAndTheirRevertsGiveTheEarlierExports() {
         changeAndRevert(100);
     }

@@ -6,10 +6,12 @@ import dev.usher.gateway.testkit.SeededRuns;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class PlannedRolloutTest {
     private final ScriptedRollout cluster = new ScriptedRollout(3);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
 /// update without a finished drain, always an end or a reason for waiting, never a rollout that nobody wished for.
 /// No bad version passes, and no good one fails. Then breaks each rule, to show that the simulation would notice.
-@Tag("full")
+@Tag("soak")
 @Tag("simulations")
 class RolloutPlannerSim {
     private static final int SCHEDULES = 30_000;
@@ -28,7 +28,6 @@ class RolloutPlannerSim {
     }
 
     @Test
-    @Tag("soak")
     void allSchedulesKeepEveryPromise() {
         simulate(SCHEDULES);
     }
@@ -136,8 +135,6 @@ class RolloutPlannerSim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void findsASoakThatDoesNotWaitForLateReports() {
         assertFinds("done although its requests fail", new RolloutGates() {
             @Override
@@ -198,8 +195,6 @@ class RolloutPlannerSim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void findsADrainThatDoesNotWaitForLatePorts() {
         assertFinds("done with a closed port", new RolloutGates() {
             @Override

@@ -9,12 +9,14 @@ import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How the first step of a rollout is judged by the reports of several gateways, and by ports.
+@Tag("full")
 class SoakFindingsTest {
     private static final ServiceName HTTP = new ServiceName("http");
     private static final ServiceName SYSLOG = new ServiceName("syslog");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Opens a PostgreSQL store beside the heartbeats of older releases. Gateways write no heartbeats to a SQLite file.
-@Tag("full")
+@Tag("soak")
 class UnsupportedGatewayIT {
 
     private static final String NOW = "cast(extract(epoch from clock_timestamp()) * 1000 as bigint)";

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs [DeliverySimulation] with many seeds. Then breaks each rule, to show that the simulation would notice.
-@Tag("full")
+@Tag("soak")
+@Tag("simulations")
 class DeliverySim {
     @Test
     void twoThousandSchedulesKeepEveryPromise() {
@@ -23,8 +24,6 @@ class DeliverySim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void manySchedulesKeepEveryPromise() {
         simulate(Integer.getInteger("delivery.schedules", 50_000));
     }
@@ -66,8 +65,6 @@ class DeliverySim {
     }
 
     @ParameterizedTest
-    @Tag("soak")
-    @Tag("simulations")
     @CsvSource(textBlock = """
             count.TrafficCounter.onSettled,           0, does not drain
             delivery.udp.DatagramBacklogs.countReceived,   0, the ledger does not balance
@@ -105,8 +102,6 @@ class DeliverySim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
         assertFinds("delivery.tcp.CloseMachine.lacksMonitor", 0, "lost uncounted");
     }
@@ -117,8 +112,6 @@ class DeliverySim {
     }
 
     @Test
-    @Tag("soak")
-    @Tag("simulations")
     void findsThatADirectorWhichLeftAConnectionOpenDiesUncounted() throws ReflectiveOperationException {
         assertFinds("delivery.UnreadLedger.add", 0, "lost uncounted");
     }

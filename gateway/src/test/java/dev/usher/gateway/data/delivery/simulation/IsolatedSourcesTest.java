@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A UDP listener without a spool, whose Director of OTLP throttles some sources or leaves them unanswered.
-@Tag("full")
+@Tag("soak")
+@Tag("simulations")
 class IsolatedSourcesTest {
     private static final int SOURCES = 8;
     private static final int NO_ANSWER = -1;
@@ -49,8 +50,6 @@ class IsolatedSourcesTest {
     }
 
     /// The throttled messages take most of the queue, and would not fit in separate batches for each source.
-    @Tag("soak")
-    @Tag("simulations")
     @ParameterizedTest
     @CsvSource({"1, 20", "5, 4"})
     void throttledSourcesKeepWhatFitsTheQueue(int throttled, int burst) {

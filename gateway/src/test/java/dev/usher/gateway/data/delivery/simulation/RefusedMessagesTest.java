@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What follows when Directors of OTLP refuse some messages, some Devices or everything.
-@Tag("full")
+@Tag("soak")
+@Tag("simulations")
 class RefusedMessagesTest {
 
     private static ScriptedExports withSpool(Transport transport, int directors) {

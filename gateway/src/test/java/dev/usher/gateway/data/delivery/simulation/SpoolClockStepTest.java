@@ -8,11 +8,13 @@ import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The wall clock is set by an hour while a spool fills.
+@Tag("full")
 class SpoolClockStepTest {
     private static final long HOUR = 3_600_000;
 

@@ -37,14 +37,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What Directors get from a spool. Each gateway starts in an outage of its Director `a`.
-@Tag("quick")
 class SpoolRelayIT {
     private static final String TCP = "protocol: tcp, framing: auto, spool: {size: 1MiB}";
     private static final String UDP = "protocol: udp, spool: {size: 1MiB}";

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With a spool, what a failed Director may not have read is sent again. Time moves only when a test says so.
+@Tag("quick")
 class UdpSpoolIT extends UdpFixture {
     @TempDir
     Path dataDir;

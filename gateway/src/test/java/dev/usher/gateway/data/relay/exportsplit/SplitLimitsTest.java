@@ -24,12 +24,14 @@ import java.lang.management.ManagementFactory;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssertAlternative;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The limits of a split's size, memory and steps.
+@Tag("full")
 class SplitLimitsTest {
     private static final byte[] SMALL =
             TraceBatches.realistic(new Random(1), 12).toByteArray();
