@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -67,7 +68,7 @@ public final class TestGatewayOptions {
     LoadSheddingSettings loadShedding = new LoadSheddingSettings(Duration.ZERO, 0);
     AtomicBoolean heapFull = new AtomicBoolean();
     int explainHistory = GatewayProcessSettings.EXPLAIN_HISTORY_DEFAULT;
-    Path dataDir = Path.of("target", "data");
+    Path dataDir = Path.of("target", "data", UUID.randomUUID().toString());
 
     @Nullable
     RequestTracer tracer;

@@ -70,6 +70,10 @@ public final class FileSchema {
             items.put("type", List.of("object", "string"));
             schema.put("items", items);
         }
+        if (key.is(Key.Trait.SWITCHABLE)) {
+            schema.put("type", List.of("object", "boolean", "string", "null"));
+            schema.putAll(limits(Shape.Kind.BOOLEAN, List.of()));
+        }
         if (key.is(Key.Trait.SINGLE_ITEM)) {
             schema.put("type", List.of("array", "string", "null"));
         }

@@ -31,7 +31,9 @@ public final class Key<T> {
         NEEDS_RESTART,
         MERGED,
         SHORT_ITEMS,
-        SINGLE_ITEM
+        SINGLE_ITEM,
+        /// A section in whose place `on` or `off` may stand.
+        SWITCHABLE
     }
 
     private final String name;

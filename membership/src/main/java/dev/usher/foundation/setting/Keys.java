@@ -141,6 +141,20 @@ public final class Keys {
                 (values, key) -> values.has(key) ? nested(section, values, key) : null);
     }
 
+    /// Declares a nested section that has its defaults if it is absent or `on`, and whose value is null if it is
+    /// `off`.
+    public static <R> Key<R> switchableSection(String name, Section<R> section) {
+        Key.Reader<R> reader = (values, key) -> {
+            if (!values.has(key) || values.source().hasSection(key)) {
+                return nested(section, values, key);
+            }
+            var expected = "off, on, or a section with " + section.keys().getFirst().name();
+            var on = values.source().optional(key, expected, ScalarParser::parseBoolean);
+            return Boolean.TRUE.equals(on) ? section.defaults() : null;
+        };
+        return new Key<>(name, new Shape.Nested(section), reader).with(Key.Trait.SWITCHABLE);
+    }
+
     /// Declares a nested record, held in `component`, whose keys stand directly among those of its parent section.
     public static <R> Key<R> flat(String component, Section<R> section) {
         Key.Reader<R> reader = (values, key) -> section.readKeys(

@@ -59,6 +59,8 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
         }
         if (spool) {
             keys += traffic == Traffic.UDP ? ", spool: {size: 8MiB, replay_rate: 20000}" : ", spool: {size: 8MiB}";
+        } else if (traffic != Traffic.HTTP && traffic != Traffic.TCP) {
+            keys += ", spool: off";
         }
         return "{name: " + this + ", address: '127.0.0.1:0', " + keys + "}";
     }

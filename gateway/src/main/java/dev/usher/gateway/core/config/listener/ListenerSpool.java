@@ -17,14 +17,19 @@ public record ListenerSpool(
                 listener.protocol().spool());
     }
 
-    /// Reads the name, the protocol and the spool from a listener's section, and skips its other keys.
+    /// Reads the keys that decide on the spool from a listener's section, and skips its other keys.
     public static ListenerSpool read(ConfigSection listener) {
-        var section = ListenerSettings.KEYS.only(listener, "name", "protocol", "spool");
+        var section = ListenerSettings.KEYS.only(listener, "name", "protocol", "framing", "session", "spool");
         var name = section.value("name", NameSyntax.EXPECTED, ListenerName::new);
         var kind = ListenerKind.KEY.read(section);
         boolean udp = kind == ListenerKind.UDP || kind == ListenerKind.FLOW;
+        var framing = SyslogSettings.FRAMING.read(section);
+        var session = UdpListenerSettings.SESSION.read(section);
+        boolean canHaveOne = udp
+                ? session != UdpListenerSettings.SessionMode.REQUEST_REPLY
+                : kind == ListenerKind.SYSLOG || framing != SyslogSettings.Framing.NONE;
         var settings = (udp ? SpoolSettings.UDP : SpoolSettings.TCP).read(section);
         section.rejectUnknownKeys();
-        return new ListenerSpool(name.get(), udp, settings);
+        return new ListenerSpool(name.get(), udp, canHaveOne ? settings : null);
     }
 }

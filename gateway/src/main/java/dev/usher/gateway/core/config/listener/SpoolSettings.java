@@ -26,10 +26,11 @@ public record SpoolSettings(
                     .doc("The folder in which the listener's spool gets a folder of its own. Listeners may share it,"
                             + " but gateways may not."));
 
-    static final Key<SpoolSettings> TCP = Keys.optionalSection("spool", COMMON.fixed("replayRate", null))
-            .doc("Keeps messages on disk while no Director takes them. It needs `framing`.");
+    static final Key<SpoolSettings> TCP = Keys.switchableSection("spool", COMMON.fixed("replayRate", null))
+            .doc("Keeps messages on disk while no Director takes them. Every listener with `framing` has a spool,"
+                    + " unless this is `off`.");
 
-    static final Key<SpoolSettings> UDP = Keys.optionalSection(
+    static final Key<SpoolSettings> UDP = Keys.switchableSection(
                     "spool",
                     COMMON.with(Keys.integer("replay_rate", 1, 10_000_000)
                             .tagged(ListenerReload.AT_ONCE)
@@ -37,5 +38,6 @@ public record SpoolSettings(
                             .doc("How many datagrams a second each target gets from the spool. New datagrams queue"
                                     + " behind the spooled ones, so it must exceed the rate at which Devices send."
                                     + " It has no effect with `director_protocol: tcp` or `otlp_http`.")))
-            .doc("Keeps datagrams on disk while no Director takes them. It is not for `session: request_reply`.");
+            .doc("Keeps datagrams on disk while no Director takes them. Every listener without"
+                    + " `session: request_reply` has a spool, unless this is `off`.");
 }

@@ -39,6 +39,10 @@ public record UdpListenerSettings(
 
     private static final int MESSAGE_BYTES_MAX = 64 * 1024;
 
+    static final Key<SessionMode> SESSION = choice("session", SessionMode.SOURCE)
+            .doc("none: each datagram goes to the next Director. source: those of one address and port go to"
+                    + " one Director. request_reply: as source, and the Director's replies go back.");
+
     private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
             .orElse(
                     "`auto` with `protocol: flow`, else `none`",
@@ -49,9 +53,7 @@ public record UdpListenerSettings(
 
     static final Section<UdpListenerSettings> KEYS = Section.of(
             UdpListenerSettings.class,
-            choice("session", SessionMode.SOURCE)
-                    .doc("none: each datagram goes to the next Director. source: those of one address and port go to"
-                            + " one Director. request_reply: as source, and the Director's replies go back."),
+            SESSION,
             FLOW,
             section("limits", Limits.KEYS).doc("Limits of this listener. Each holds for one gateway."),
             section("timeouts", Timeouts.KEYS).doc("How long the listener waits for clients and Directors."),
@@ -72,7 +74,8 @@ public record UdpListenerSettings(
                     .doc("While datagrams arrive in quick succession, they are read at this interval, which saves"
                             + " most of the CPU time. At most 1ms is used for each MiB of receive buffer."),
             flat("transport", DirectorTransport.KEYS),
-            SpoolSettings.UDP);
+            SpoolSettings.UDP.onlyIf(
+                    values -> values.get(SESSION) != SessionMode.REQUEST_REPLY || values.has("spool"), null));
 
     /// The section `limits` of a UDP listener, as the file has it. The session limits in force are those of
     /// [ListenerLimits].
