@@ -20,6 +20,7 @@ RUN set -eu; mkdir /image; cd /image; \
     done; \
     ln -s ../usr/lib/os-release etc; \
     ln -s ../lib/usher/bin/usher usr/bin; \
+    ln -s /var/lib/usher etc/usher/data; \
     printf 'root:x:0:0::/:/bin/sh\nusher:x:65532:65532::/var/lib/usher:/bin/sh\n' >etc/passwd; \
     printf 'root:x:0:\nusher:x:65532:\n' >etc/group; \
     echo 'hosts: files dns' >etc/nsswitch.conf; \
@@ -48,6 +49,9 @@ LABEL org.opencontainers.image.title="Usher" \
 
 ENV PATH=/usr/bin LANG=C.UTF-8
 USER 65532:65532
+# Spools must outlive a restart, also with a read-only root. The default data_dir is `data`: in this folder for a gateway
+# that is started with flags, and the link /etc/usher/data for one with a file.
+VOLUME /var/lib/usher
 WORKDIR /var/lib/usher
 # Agents without and with TLS, syslog, admin, control.
 EXPOSE 8080 8443 5514 5514/udp 8480 8482

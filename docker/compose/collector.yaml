@@ -5,7 +5,6 @@ receivers:
       grpc: {endpoint: "0.0.0.0:4317"}
       http: {endpoint: "0.0.0.0:4318"}
   tcp_log: {listen_address: "0.0.0.0:5514"}
-  udp_log: {listen_address: "0.0.0.0:5514"}
 exporters:
   debug: {}
 extensions:
@@ -13,6 +12,6 @@ extensions:
 service:
   extensions: [health_check]
   pipelines:
-    logs: {receivers: [otlp, tcp_log, udp_log], exporters: [debug]}
+    logs: {receivers: [otlp, tcp_log], exporters: [debug]}
     metrics: {receivers: [otlp], exporters: [debug]}
     traces: {receivers: [otlp], exporters: [debug]}

@@ -51,5 +51,6 @@ listeners:
     protocol: udp
     address: 0.0.0.0:5514
     token: not_required
+    director_protocol: tcp # by UDP, a Director that pauses would lose messages unnoticed
     spool: {size: 1GiB}
-    target: {cluster: main, service: syslog_udp}
+    target: {cluster: main, service: syslog_tcp}

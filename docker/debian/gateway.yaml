@@ -57,8 +57,9 @@ listeners:
     protocol: udp
     address: 127.0.0.1:5514
     token: not_required
+    director_protocol: tcp # by UDP, a Director that pauses would lose messages unnoticed
     receive_buffer: 32MiB # holds what arrives while a gateway starts
     spool: {size: 1GiB}
     routes:
-      - target: {cluster_of: device, service: syslog_udp}
-      - target: {cluster: main, service: syslog_udp}
+      - target: {cluster_of: device, service: syslog_tcp}
+      - target: {cluster: main, service: syslog_tcp}

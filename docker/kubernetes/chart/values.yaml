@@ -54,8 +54,10 @@ gateway:
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
-  # Each gateway's volume. It needs a tenth more than all spools together, and at least 512Mi more.
-  # Empty means 1Gi with a store, and no volume without a store.
+  # Each gateway's volume. The listeners that have no `spool` in the values share its room for their spools.
+  # It needs a tenth more than the spools that you write yourself, and at least 512Mi more.
+  # Empty means 1Gi. Without a store, only a new installation that has spools and no autoscaler gets that default,
+  # an upgrade keeps what is installed, and `none` means no volume.
   # Changing the size later takes the steps in docs/install/kubernetes.md.
   volumeSize: ""
   # A pod that stops goes on serving for this long. The load balancer must notice the stop within that time.
@@ -113,6 +115,7 @@ directors:
             grpc: {endpoint: "0.0.0.0:4317"}
             http: {endpoint: "0.0.0.0:4318"}
         tcplog: {listen_address: "0.0.0.0:5514"}
+        # For gateways that forward datagrams by UDP, as those do that were first installed with chart 0.7.0 or earlier.
         udplog: {listen_address: "0.0.0.0:5514"}
       exporters:
         debug: {}

@@ -11,6 +11,7 @@
     - {match: {path_prefix: /v1/}, target: {cluster: main, service: otlp_http}}
     - {target: {cluster: main, service: otlp_grpc}}
 # Devices send no token, so only the cluster's allow-list protects the two syslog listeners.
+# Their spools share gateway.volumeSize.
 - name: syslog-tcp
   protocol: tcp
   address: 0.0.0.0:5514
@@ -18,8 +19,6 @@
   framing: auto
   director_framing: lf
   source_address: syslog_header
-  # Both spools must fit into gateway.volumeSize.
-  spool: {size: 256MiB}
   # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
   # routes: [{target: {cluster_of: device, service: syslog_tcp}}, {target: {cluster: main, service: syslog_tcp}}]
   target: {cluster: main, service: syslog_tcp}
@@ -29,7 +28,8 @@
   token: not_required
   session: none
   source_address: syslog_header
-  spool: {size: 256MiB}
+  # By UDP, a collector that pauses would lose messages unnoticed. An upgrade keeps UDP if the installed gateways use it.
+  director_protocol: tcp
   # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
-  # routes: [{target: {cluster_of: device, service: syslog_udp}}, {target: {cluster: main, service: syslog_udp}}]
-  target: {cluster: main, service: syslog_udp}
+  # routes: [{target: {cluster_of: device, service: syslog_tcp}}, {target: {cluster: main, service: syslog_tcp}}]
+  target: {cluster: main, service: syslog_tcp}

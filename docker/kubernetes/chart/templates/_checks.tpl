@@ -10,6 +10,9 @@
   {{- with first $poolKeys }}
     {{- fail (printf "pool.%s: set (expected: only with store.enabled=false; with a store, run `usher create pool`)" .) }}
   {{- end }}
+  {{- if not (include "usher.volumeSize" .) }}
+    {{- fail "gateway.volumeSize: none (expected: a size, as gateways with a store keep a copy of it on their volumes)" }}
+  {{- end }}
   {{- if (.Values.autoscaling).enabled }}
     {{- fail "autoscaling.enabled: true (expected: only with store.enabled=false, as the certificate of gateways with a store must name each pod)" }}
   {{- end }}
@@ -39,6 +42,19 @@
     {{- fail (printf "tls.secretName: %s, which no listener uses (expected: tls: {certificates: [{cert_file: tls.crt, key_file: tls.key}]} in gateway.config.listeners)" $secret) }}
   {{- end }}
 {{- end }}
+
+{{- /* The gateway refuses this too, but only after Kubernetes has begun to replace the pods. */}}
+{{- range include "usher.listeners" . | fromJsonArray }}
+  {{- $takesFlows := or (eq (include "usher.keyword" .protocol) "flow") (not (has (include "usher.keyword" .flow) (list "" "none"))) }}
+  {{- if and $takesFlows (not .source_address) }}
+    {{- fail (printf "source_address of the listener %v: missing (expected: proxy_v2 if your flow collectors read that header, or none for a single exporter, as collectors mix up exporters that have one address)" .name) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the value of a setting that is one of several words. Returns the word as the gateway reads it, or nothing without a value. */}}
+{{- define "usher.keyword" -}}
+{{ . | default "" | toString | trim | lower | replace "-" "_" }}
 {{- end }}
 
 {{/* Takes the value of a setting, and returns a text if the gateway reads it as true. */}}

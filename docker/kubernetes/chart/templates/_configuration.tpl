@@ -2,14 +2,18 @@
 gateway.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* During ready_delay, each response tells its sender to reconnect, so no busy connection is closed between two requests. */}}
+{{- define "usher.readyDelaySeconds" -}}
+5
+{{- end }}
+
 {{/* Returns the settings that the chart puts beneath gateway.config. */}}
 {{- define "usher.gatewayDefaults" -}}
 version: 1
 gateway:
   name: ${env:POD_NAME}
   data_dir: /var/lib/usher/gateway
-  {{- /* During ready_delay, each response tells its sender to reconnect, so no busy connection is closed between two requests. */}}
-  shutdown: {ready_delay: {{ empty (include "usher.hasStore" .) | ternary "5s" "0s" }}, drain_timeout: {{ .Values.gateway.drainSeconds }}s}
+  shutdown: {ready_delay: {{ include "usher.readyDelaySeconds" . }}s, drain_timeout: {{ .Values.gateway.drainSeconds }}s}
 metrics:
   address: 0.0.0.0:9464
 {{- if include "usher.hasStore" . }}
@@ -30,12 +34,33 @@ admin:
 {{- end }}
 {{- end }}
 
+{{/*
+Returns a text if the chart's listener syslog-udp must forward by UDP, because the installed gateways do so and their collectors
+may lack the TCP port. An upgrade assumes that too if Helm cannot see the installed gateways.
+*/}}
+{{- define "usher.keepsSyslogByUdp" -}}
+{{- if and .Release.IsUpgrade (include "usher.hasStore" .) (kindIs "invalid" .Values.gateway.config.listeners) }}
+  {{- with lookup "v1" "ConfigMap" .Release.Namespace "usher-gateway" }}
+    {{- range (get .data "gateway.yaml" | fromYaml).listeners }}
+      {{- if and (eq (toString .name) "syslog-udp") (has (include "usher.keyword" .director_protocol) (list "" "udp")) }}true{{ end }}
+    {{- end }}
+  {{- else }}true
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{/* Returns the listeners of the values, or else those of the chart, as a JSON list. */}}
 {{- define "usher.listeners" -}}
 {{- $listeners := .Values.gateway.config.listeners }}
 {{- if not (kindIs "invalid" $listeners) }}
 {{- else if include "usher.hasStore" . }}
   {{- $listeners = .Files.Get "listeners/with-store.yaml" | fromYamlArray }}
+  {{- range $listeners }}
+    {{- if and (eq .name "syslog-udp") (include "usher.keepsSyslogByUdp" $) }}
+      {{- $_ := unset . "director_protocol" }}
+      {{- $_ = set .target "service" "syslog_udp" }}
+    {{- end }}
+  {{- end }}
 {{- else }}
   {{- $listeners = list }}
   {{- range .Files.Get "listeners/without-store.yaml" | fromYamlArray }}
@@ -54,7 +79,7 @@ admin:
 {{- fail "gateway.config.gateway.shutdown: set (expected: gateway.preStopSeconds and gateway.drainSeconds, which the grace period follows)" }}
 {{- end }}
 {{- $config := mergeOverwrite (include "usher.gatewayDefaults" . | fromYaml) .Values.gateway.config }}
-{{- $_ := set $config "listeners" (include "usher.listeners" . | fromJsonArray) }}
+{{- $_ := set $config "listeners" (include "usher.listenersWithSpools" . | fromJsonArray) }}
 {{- with include "usher.pool" . }}
 {{- $_ := set $config "clusters" (prepend ($config.clusters | default list) (fromJson .)) }}
 {{- end }}

@@ -10,19 +10,35 @@
       requests: {storage: {{ .size }} }
 {{- end }}
 
-{{/* Returns the size of each gateway's volume, or nothing if the gateways have no volume. */}}
+{{/*
+Returns the size of each gateway's volume, or nothing if the gateways have no volume. Without a store, an upgrade adds or removes
+volumes only if the values ask for that, because Helm would delete the running pods before any new pod is ready.
+*/}}
 {{- define "usher.volumeSize" -}}
-{{ .Values.gateway.volumeSize | default (include "usher.hasStore" . | empty | ternary "" "1Gi") }}
+{{- if .Values.gateway.volumeSize }}
+  {{- if ne .Values.gateway.volumeSize "none" }}{{ .Values.gateway.volumeSize }}{{ end }}
+{{- else if include "usher.hasStore" . }}1Gi
+{{- else if (.Values.autoscaling).enabled }}
+{{- else if .Release.IsUpgrade }}{{ include "usher.installedVolumeSize" . }}
+{{- else if include "usher.hasSpools" . }}1Gi
+{{- end }}
+{{- end }}
+
+{{/* Returns the size of the installed gateways' volumes, or nothing if Helm finds no such StatefulSet. */}}
+{{- define "usher.installedVolumeSize" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "usher.workloadName" .) }}
+{{- (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- end }}
 {{- end }}
 
 {{/* Takes a size as Kubernetes or Usher writes it. The gateway itself refuses a spool's size that is neither. */}}
 {{- define "usher.bytes" -}}
 {{- $text := toString . | lower }}
 {{- $units := dict "ki" 1024 "mi" 1048576 "gi" 1073741824 "ti" 1099511627776 "m" 1e6 "g" 1e9 "t" 1e12 }}
-{{- mulf (regexFind "[0-9.]+" $text | float64) (get $units (regexFind "[kmgt]i?" $text) | default 1) | int64 }}
+{{- mulf (regexFind "[0-9.]+(e[+]?[0-9]+)?" $text | float64) (get $units (regexFind "[kmgt]i?" $text) | default 1) | int64 }}
 {{- end }}
 
-{{/* Takes a list of listeners, and returns the sum of its spools' sizes. */}}
+{{/* Takes a list of listeners, and returns the sum of the sizes of the spools that it describes. */}}
 {{- define "usher.spoolBytes" -}}
 {{- $sum := 0 }}
 {{- range . }}
@@ -33,7 +49,7 @@
 {{- $sum }}
 {{- end }}
 
-{{/* Says why the spools do not fit into the gateways' volume, or nothing. */}}
+{{/* Says why the spools that the values describe do not fit into the gateways' volume, or nothing. */}}
 {{- define "usher.spoolMistake" -}}
 {{- $size := include "usher.volumeSize" . }}
 {{- $listeners := include "usher.listeners" . | fromJsonArray }}
@@ -59,8 +75,7 @@
 {{- define "usher.checkVolume" -}}
 {{- if .Release.IsUpgrade }}
 {{- /* Kubernetes refuses this too, but only after Helm has given the running gateways their larger spools. */}}
-{{- with and (include "usher.volumeSize" .) (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "usher.workloadName" .)) }}
-{{- $installed := (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- with $installed := and (include "usher.volumeSize" .) (include "usher.installedVolumeSize" .) }}
 {{- $size := include "usher.volumeSize" $ }}
 {{- if ne (include "usher.bytes" $size) (include "usher.bytes" $installed) }}
 {{- fail (printf "gateway.volumeSize: %s (expected: %s, as a StatefulSet's volumes cannot change; see \"Enlarge the gateways' volumes\" in docs/install/kubernetes.md)" $size $installed) }}

@@ -44,7 +44,7 @@ spec:
       annotations: {checksum/config: {{ sha256sum $file | quote }} }
     spec:
       # The last 15 s are for closing connections and the store.
-      terminationGracePeriodSeconds: {{ add .Values.gateway.preStopSeconds .Values.gateway.drainSeconds 15 }}
+      terminationGracePeriodSeconds: {{ add .Values.gateway.preStopSeconds (include "usher.readyDelaySeconds" .) .Values.gateway.drainSeconds 15 }}
       {{- include "usher.pod" (dict "labels" $labels "own" .Values.gateway "root" .) | nindent 6 }}
       containers:
         - name: gateway
@@ -116,7 +116,7 @@ spec:
     {{- include "usher.volumeClaim" (dict "size" $volumeSize "all" .Values) | nindent 4 }}
   {{- else }}
         - name: data
-          emptyDir: {sizeLimit: 64Mi}
+          emptyDir: {sizeLimit: {{ include "usher.emptyDirSize" . }}}
   {{- end }}
 {{- if $hasStore }}
 ---

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
+import dev.usher.gateway.core.config.listener.SpoolSettings;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -93,6 +95,7 @@ class HelmChartIT {
         "'gateway: {replica: 3}', replica",
         "'pool: {discover: collectors}', pool.discover: set (expected: only with store.enabled=false",
         "'pool: {allow: [10.0.0.0/8]}', pool.allow: set (expected: only with store.enabled=false",
+        "'gateway: {volumeSize: none}', gateway.volumeSize: none (expected: a size",
         "'autoscaling: {enabled: true}', autoscaling.enabled: true (expected: only with store.enabled=false",
         "'gateway: {config: {gateway: {shutdown: {drain_timeout: 1h}}}}', gateway.drainSeconds"
     })
@@ -209,6 +212,41 @@ class HelmChartIT {
         assertThatThrownBy(() -> render(CHART, values, "--is-upgrade")).hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1Gi, 267", "20Gi, 8669", "100Mi, 20"})
+    void theDefaultSpoolsShareTheVolume(String volume, long mebibytes) throws IOException {
+        render(CHART, "gateway: {volumeSize: " + volume + "}", "--is-upgrade");
+
+        assertThat(gateway(0).listeners())
+                .map(listener -> listener.protocol().spool())
+                .filteredOn(Objects::nonNull)
+                .extracting(SpoolSettings::sizeBytes)
+                .containsExactly(mebibytes << 20, mebibytes << 20);
+    }
+
+    /// `docker/kubernetes/test/check` shows that an upgrade follows the installed gateways, which Helm cannot see here.
+    @ParameterizedTest
+    @CsvSource({"--is-upgrade=false, TCP, syslog_tcp", "--is-upgrade, UDP, syslog_udp"})
+    void onlyANewInstallationForwardsDatagramsByTcp(String option, DirectorProtocol protocol, String service)
+            throws IOException {
+        render(CHART, "{}", option);
+
+        assertThat(gateway(0).listeners().getLast().protocol().directorProtocol())
+                .isEqualTo(protocol);
+        assertThat(file("gateway")).containsPattern("service: " + service + "\\s+token: not_required\\s+log:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol: flow", "protocol: udp, flow: ipfix"})
+    void aFlowListenerMustSayHowCollectorsTellExportersApart(String flows) throws IOException {
+        var values = "gateway: {config: {listeners: [{name: f, address: ':2055', " + flows + "%s}]}}";
+
+        render(values.formatted(", source_address: none"));
+
+        assertThatThrownBy(() -> render(CHART, values.formatted(""), "--is-upgrade"))
+                .hasMessageContaining("source_address of the listener f: missing (expected: proxy_v2");
+    }
+
     @Test
     void onlyTheGatewaysVolumeHasTheGivenSize() throws IOException {
         render(withSecondSpool("11546Mi", "{size: 10GiB}"));
@@ -228,6 +266,8 @@ class HelmChartIT {
                 "services: {separateUdp: false, ports: {agents: 443}, tcp: {type: NodePort}, udp: {type: ClusterIP}}",
                 "gateway: {config: {listeners: [{name: a, address: ':80'}], clusters: [{name: b, directors: ['c:1']}]}}",
                 "{store: {enabled: false}, directors: {enabled: false}, pool: {discover: collectors}}",
+                "{store: {enabled: false}, directors: {enabled: false}, pool: {discover: collectors},"
+                        + " gateway: {config: {listeners: [{name: a, protocol: udp, address: ':5514'}]}}}",
                 // An installation that has always reused its values lacks the keys that came after its first chart.
                 "{store: null, pool: null, tls: null, autoscaling: null, serviceMonitor: null, services: {ports: null}}"
             })
@@ -346,6 +386,7 @@ class HelmChartIT {
         var preStop = (JsonArray) at(gateways, CONTAINER + "/lifecycle/preStop/exec/command");
 
         assertThat(preStop).containsExactly("sleep", Integer.toString(sleep));
+        assertThat(gateway.notReadyPeriod()).hasSeconds(5);
 
         assertThat(gracePeriod(gateways))
                 .isGreaterThan(gateway.notReadyPeriod()

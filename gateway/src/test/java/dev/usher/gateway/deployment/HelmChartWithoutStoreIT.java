@@ -202,6 +202,70 @@ class HelmChartWithoutStoreIT {
         assertThat(load(chart).listeners()).hasSize(1);
     }
 
+    @Test
+    void aNewInstallationThatCanSpoolGetsAVolume() throws IOException {
+        var chart = render("gateway: {config: {listeners: [{HTTP}, {SYSLOG}]}}");
+
+        assertThat(at(chart.manifest("StatefulSet", "usher"), "/spec/volumeClaimTemplates/0/spec/resources/requests"))
+                .isEqualTo(JsonObject.of("storage", "1Gi"));
+        assertThat(at(file(chart), "/listeners/1/spool/size")).isEqualTo("535MiB");
+        assertThat(load(chart).listeners()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            protocol: UDP                                   | {size=535MiB}
+            protocol: udp, session: none, spool: null       | {size=535MiB}
+            protocol: flow, source_address: none            | {size=535MiB}
+            protocol: tcp, framing: octet_counted           | {size=535MiB}
+            protocol: syslog, spool: on                     | {size=535MiB}
+            protocol: syslog, spool: {size: 5MiB}           | {size=5MiB}
+            protocol: syslog, spool: off                    | false
+            protocol: udp, spool: "off"                     | off
+            protocol: udp, session: request_reply           | null
+            protocol: tcp, framing: none                    | null
+            protocol: tcp                                   | null
+            """)
+    void onlyAListenerThatSpoolsGetsASizeAndAVolume(String listener, String spool) throws IOException {
+        var chart = render("gateway: {config: {listeners: [{name: a, address: ':5514', " + listener + "}]}}");
+
+        assertThat(String.valueOf(((JsonObject) at(file(chart), "/listeners/0")).getMap().get("spool")))
+                .isEqualTo(spool);
+        assertThat(chart.kindsAndNames()).contains(spool.contains("size") ? "StatefulSet/usher" : "Deployment/usher");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1Gi, 512MiB, 23MiB", "1Gi, 100MiB, 435MiB", "20Gi, 18GiB, 1MiB"})
+    void aDefaultSpoolGetsWhatTheWrittenSpoolsLeave(String volume, String written, String left) throws IOException {
+        var chart = renderRelease("usher", """
+                gateway: {volumeSize: %s, config: {listeners: [
+                  {SYSLOG}, {name: u, protocol: udp, address: ':5514', spool: {size: %s}}]}}
+                """.formatted(volume, written), "--is-upgrade");
+
+        assertThat(objects(file(chart), "/listeners").map(each -> at(each, "/spool/size")))
+                .containsExactly(left, written);
+    }
+
+    /// The kubelet evicts a pod that exceeds the limit of an `emptyDir` or of its ephemeral storage.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --is-upgrade                                                    | 535MiB
+            --set=autoscaling.enabled=true                                  | 535MiB
+            --set=gateway.volumeSize=none                                   | 535MiB
+            --is-upgrade --set=gateway.resources.limits.ephemeral-storage=2Gi       | 535MiB
+            --is-upgrade --set=gateway.resources.limits.ephemeral-storage=512Mi     | 157MiB
+            --is-upgrade --set-json=gateway.resources.limits.ephemeral-storage=5e8  | 142MiB
+            --is-upgrade --set=gateway.resources.limits.ephemeral-storage=100Mi     | 1MiB
+            --is-upgrade --set=gateway.config.gateway.data_dir=/tmp/usher           | 26MiB
+            """)
+    void aDeploymentsSpoolStaysWithinThePodsLimits(String options, String size) throws IOException {
+        var chart = renderRelease("usher", "gateway: {config: {listeners: [{SYSLOG}]}}", options.split(" ", -1));
+
+        assertThat(at(chart.manifest("Deployment", "usher"), POD + "/volumes/2"))
+                .isEqualTo(JsonObject.of("name", "data", "emptyDir", JsonObject.of("sizeLimit", "1Gi")));
+        assertThat(at(file(chart), "/listeners/0/spool/size")).isEqualTo(size);
+    }
+
     @ParameterizedTest
     @CsvSource({"startupProbe, 0", "livenessProbe, 0", "readinessProbe, 1"})
     void onlyTheReadinessProbeFailsForAGatewayThatIsAliveButNotReady(String probe, int exitCode) throws IOException {
@@ -262,7 +326,7 @@ class HelmChartWithoutStoreIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            gateway: {config: {listeners: [{SYSLOG, spool: {}}]}}      | gateway.volumeSize: missing (expected: at least 1536Mi
+            gateway: {config: {listeners: [{SYSLOG, spool: {}}]}}      | (expected: at least 1536Mi
             {gateway: {volumeSize: 1Gi}, autoscaling: {enabled: true}} | gateway.volumeSize: 1Gi (expected: no volume with
             autoscaling: {enabled: true, minReplicas: 11}              | autoscaling.maxReplicas: 10 (expected: at least
             {autoscaling: {enabled: true}, gateway: {resources: null}} | gateway.resources.requests.cpu: missing

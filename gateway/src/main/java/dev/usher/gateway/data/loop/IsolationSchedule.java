@@ -10,7 +10,7 @@ import java.time.Duration;
 /// volatile fields.
 public final class IsolationSchedule {
     /// The least time, in nanoseconds, before an isolated gateway asks its senders to reconnect. It is needed
-    /// because `ready_delay` is 0 where something else delays a stop, as in Kubernetes.
+    /// because `ready_delay` may be 0 where something else delays a stop.
     private static final long DELAY_NANOS_MIN = Duration.ofSeconds(5).toNanos();
 
     private volatile boolean isolated;
