@@ -165,6 +165,6 @@ labels:
   service: The name of a service of the Directors.
   severity: How urgent a condition is. `error` and `warning` need an operator; `active`, `ok` and `inactive` do not.
   state: The state that the series stands for; each metric says which states there are.
-  tenant: The attribute `tenant` of a token or JWT, or else the name of the token. Tenants beyond [the first 1,000](operation.md#limits-on-metric-series) are counted as `other`.
+  tenant: The attribute `tenant` of a token or JWT, or else the name of the token. Tenants beyond [the first 1,000](built-in-limits.md#metric-series) are counted as `other`.
   token: The name of an access token.
   version: The version of the gateway.
