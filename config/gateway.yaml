@@ -278,7 +278,7 @@ listeners:
       connections_per_second_per_source: unlimited
       # TLS handshakes; further connections are closed before theirs begins. Needs tls. Default: unlimited.
       handshakes_per_second: unlimited
-      # Authorised requests from one address; further ones get 429 and Retry-After. Default: unlimited.
+      # Authorised requests from one address; further ones get 503 and Retry-After. Default: unlimited.
       requests_per_second_per_source: unlimited
       # The same for one token or, without one, for the subject of a client certificate. Default: unlimited.
       requests_per_second_per_token: unlimited
@@ -583,8 +583,8 @@ clusters:
       # Default: 35s.
       drain_linger: 35s
       # For consistent_hash: a Director with this percentage of its fair share of the exchanges in flight, and at least 8,
-      # is passed over. 100..1000, or 0 for never. Default: 150.
-      hash_load_limit: 150
+      # is passed over. 100..1000, or 0 for never, which keeps each key at one Director. Default: 0.
+      hash_load_limit: 0
       # The weight of a Director that returns or joins rises from a tenth to all of it in this time. 0s..1h. Default: 0s.
       slow_start: 30s
       # Each gateway uses only the Directors of its own gateway.zone, while enough of them are available. Default: false.

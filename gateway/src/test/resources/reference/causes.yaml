@@ -16,7 +16,7 @@ introduction: |
 columns: |
   The table shows what the gateway sends when a cause ends an exchange of each protocol. A dash means that the cause does not occur with that protocol.
 
-  - **HTTP** is the status of the response. [Some senders](../traffic/http-grpc-websocket.md#refusals) get 503 in place of 408 and 429. If the Director's response has begun, or if the connection is refused before a request was read, the gateway sends no status: it closes the connection, or resets the HTTP/2 stream.
+  - **HTTP** is the status of the response. [An upload](../traffic/http-grpc-websocket.md#refusals) gets 503 in place of 408, and a trial request in place of 502 and 504. If the Director's response has begun, or if the connection is refused before a request was read, the gateway sends no status: it closes the connection, or resets the HTTP/2 stream.
   - **gRPC** is the `grpc-status` of the call. `RetryInfo`, like `Retry-After` in HTTP, tells the client to try again in 1 to 3 seconds.
   - **WebSocket** is the close code for a WebSocket that is open. A refused upgrade request gets the HTTP status.
   - **TCP**, which includes syslog, has no status, so the connection is closed. A client that began with `CONNECT` and still waits for the answer gets the HTTP status, with 407 in place of 401.

@@ -82,6 +82,7 @@ metrics:
   usher_frames_throttled_seconds_total: The time for which syslog connections were not read because their source exceeded its rate. Its `rate()` is the number of such connections.
   usher_frames_total: The number of syslog messages and datagrams, by what happened to them. `relayed` ones were written to a Director for the first time, `possibly_duplicated` ones were written again, `possibly_lost` ones were written to a Director that may not have read them, `dropped` ones were written to none, and `truncated` ones were relayed without their end.
   usher_grpc_calls_total: The number of gRPC calls that have ended, by their status, including those that the gateway refused.
+  usher_hec_channel_moves_total: The number of times that a channel of Splunk's HTTP Event Collector has [moved to another Director](../traffic/balancing.md#load-and-refusals), which can falsely confirm open acknowledgements.
   usher_listener_connections: The number of connections that are open at a listener.
   usher_ready: This gauge is 1 if `/readyz` answers 200, and otherwise 0.
   usher_refused_total: The number of connections, requests and datagrams that the gateway refused or ended early. `reason` is the [cause code](causes.md).

@@ -94,7 +94,7 @@ public final class TenantLoad {
         return counts;
     }
 
-    /// Returns the ticker's time at which a request was last held back, by status 429 or gRPC status 8. If none
+    /// Returns the ticker's time at which a request was last held back for its tenant's share. If none
     /// was, returns the time at which this load was created.
     public synchronized long lastHeldNanos() {
         return heldNanos;
@@ -153,8 +153,7 @@ public final class TenantLoad {
                     : response.getTrailer("grpc-status");
             return switch (habits.grpc ? String.valueOf(grpcStatus) : Integer.toString(response.statusCode())) {
                 case "0", "200" -> Answer.TAKEN;
-                case "8", "429" -> Answer.HELD_BACK;
-                default -> Answer.REFUSED;
+                default -> response.headers().contains("proxy-status") ? Answer.HELD_BACK : Answer.REFUSED;
             };
         });
     }

@@ -416,6 +416,11 @@ class ReleasedStoresIT {
                 && (recorded == null || Instant.parse(time).isAfter(Instant.parse(recorded.toString())));
     }
 
+    /// The releases up to 0.7.0 did not store their default of this setting, so their rows get the present one.
+    private static boolean isChangedDefault(String path, @Nullable Object recorded, @Nullable Object found) {
+        return path.endsWith(".balancing.hash_load_limit") && Objects.equals(recorded, 150) && Objects.equals(found, 0);
+    }
+
     /// Today's answer may have more fields than the recorded one.
     private static void compare(String path, @Nullable Object recorded, @Nullable Object found, List<String> missing) {
         if (recorded instanceof JsonObject fields && found instanceof JsonObject foundFields) {
@@ -429,7 +434,9 @@ class ReleasedStoresIT {
             for (int i = 0; i < items.size(); i++) {
                 compare(path + "[" + i + "]", items.getValue(i), foundItems.getValue(i), missing);
             }
-        } else if (!Objects.equals(recorded, found) && !isLaterUse(path, recorded, found)) {
+        } else if (!Objects.equals(recorded, found)
+                && !isLaterUse(path, recorded, found)
+                && !isChangedDefault(path, recorded, found)) {
             missing.add(path + ": " + found + " (expected: " + recorded + ")");
         }
     }

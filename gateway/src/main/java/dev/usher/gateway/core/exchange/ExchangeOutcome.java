@@ -26,7 +26,8 @@ public enum ExchangeOutcome {
     /// time to wait.
     DEADLINE_EXCEEDED(Fate.REFUSED, Fault.UNCLEAR),
     INTERRUPTED(Fate.REFUSED, Fault.UNCLEAR),
-    /// The Director asks for less traffic: HTTP 429, or gRPC `RESOURCE_EXHAUSTED` with a time to wait.
+    /// The Director asks for less traffic: HTTP 429, gRPC `RESOURCE_EXHAUSTED` with a time to wait, or the refusal
+    /// of another gateway whose limit holds the sender back.
     THROTTLED(Fate.REFUSED, Fault.DIRECTOR),
     /// The Director answers gRPC `RESOURCE_EXHAUSTED` without a time to wait, which senders take as final.
     EXHAUSTED(Fate.LOST, Fault.DIRECTOR),

@@ -33,15 +33,19 @@ public final class HashKeys {
     /// requests. A channel must stay at one Director, because only that Director knows its acknowledgements.
     /// The key is the hash of the channel, unless the cluster hashes exchanges by its own `hash_on`.
     public static long ofChannel(AuthenticatedExchange exchange, RoutableRequest request) {
-        long channel = request.hashOfField("x-splunk-request-channel");
-        if (channel == 0) {
-            channel = request.hashOfQueryParameter("channel");
-            if (channel == 0 || !request.pathStartsWith("/services/collector")) {
-                return 0;
-            }
-        }
-        long configured = of(exchange, request);
+        long channel = channelOf(request);
+        long configured = channel == 0 ? 0 : of(exchange, request);
         return configured == 0 ? channel : configured;
+    }
+
+    /// Returns the hash of the channel of Splunk's HTTP Event Collector that `request` names, or 0 if it names none.
+    public static long channelOf(RoutableRequest request) {
+        long inField = request.hashOfField("x-splunk-request-channel");
+        if (inField != 0) {
+            return inField;
+        }
+        long inQuery = request.hashOfQueryParameter("channel");
+        return inQuery != 0 && request.pathStartsWith("/services/collector") ? inQuery : 0;
     }
 
     /// Returns the hash of the first non-empty value of the query parameter `name`, or 0 if there is none. The

@@ -40,6 +40,10 @@ public record Trouble(
     /// The code for compressed or chunked GELF datagrams that are relayed by TCP or OTLP as if they were text.
     public static final String BINARY_GELF = "binary_gelf";
 
+    /// The code for a channel of Splunk's HTTP Event Collector that has moved to another Director, which may
+    /// confirm acknowledgements that the previous one has issued.
+    public static final String CHANNEL_MOVED = "channel_moved";
+
     /// The code for a sender that does not speak TLS at all. Its public code is `tls_handshake_failed`.
     public static final String NOT_TLS = "not_tls";
 

@@ -204,6 +204,12 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.PARTIAL,
                         "senders to %s {send|sent} compressed or chunked GELF",
                         "Directors can read that only by UDP. Send it to a listener with director_protocol: udp.");
+            case Trouble.CHANNEL_MOVED ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "Splunk HEC channels of %s {move|moved} to another Director",
+                        "It can falsely confirm open acknowledgements. Check that the previous Director has indexed"
+                                + " its last events.");
             case Trouble.COPY_DROPPED ->
                 new TroubleWords(
                         Nature.PARTIAL,

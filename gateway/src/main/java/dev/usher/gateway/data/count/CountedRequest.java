@@ -66,6 +66,13 @@ public interface CountedRequest {
 
     int status();
 
+    /// Returns the status with which the Director has answered: the name of a gRPC error, or else the number of the
+    /// HTTP status.
+    String directorStatus();
+
+    /// Returns the hash of the channel of Splunk's HTTP Event Collector that the request names; 0 if it names none.
+    long hecChannel();
+
     @Nullable
     Integer grpcStatus();
 

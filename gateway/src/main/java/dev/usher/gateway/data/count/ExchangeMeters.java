@@ -47,6 +47,8 @@ public final class ExchangeMeters {
     public final LongAdder bytesOut = new LongAdder();
     public final LongAdder retries = new LongAdder();
 
+    final LongAdder channelMoves = new LongAdder();
+
     private final ExportMeters exports = new ExportMeters();
 
     ExchangeMeters() {}
@@ -140,6 +142,8 @@ public final class ExchangeMeters {
                 listener,
                 "cluster",
                 cluster);
+        out.counter("usher_hec_channel_moves", "Moves of Splunk HEC channels to another Director.")
+                .add(channelMoves.sum(), "listener", listener, "cluster", cluster);
         exports.writeMetrics(listener, cluster, out);
     }
 }

@@ -50,6 +50,8 @@ public final class ListenerMeters {
     public final LongAdder handshakesWaiting = new LongAdder();
     public final DoubleAdder handshakeWaitSeconds = new DoubleAdder();
 
+    final HecChannelTable hecChannels = new HecChannelTable();
+
     private final ExchangeMeters unrouted = new ExchangeMeters();
 
     /// The meters of the listener's exchanges, by the name of their cluster.

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.count;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
-import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;
@@ -95,10 +95,26 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
             return;
         }
         onServed(request, 1, bytes);
+        if (request.hecChannel() != 0 && hasMovedChannel(request)) {
+            exchanges.channelMoves.increment();
+            tallies.of(meters.counts).onImpaired(trouble(true, Trouble.CHANNEL_MOVED, request), request.source(), 1);
+        }
         var export = request.exportCounts();
         if (export != null && export.takenUnsplit()) {
             tallies.of(meters.counts).onImpaired(trouble(true, Trouble.NOT_SPLIT, request), request.source(), 1);
         }
+    }
+
+    /// Notes which Director has served the request's HEC channel, and returns whether another one had it before.
+    private boolean hasMovedChannel(CountedRequest request) {
+        var routed = request.routed();
+        var director = request.director();
+        if (routed == null || director == null) {
+            return false;
+        }
+        // A sender may use one channel for several clusters, which is no move.
+        int cluster = routed.accessCluster().name().value().hashCode();
+        return meters.hecChannels.recordAt(HashKeys.of(request.hecChannel(), cluster), director.name());
     }
 
     /// Returns the route and token of a request that has passed the token check, also if the token then lacked an
@@ -169,12 +185,11 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         if (cause != null) {
             return isOverdue(request, cause) ? Trouble.OVERDUE + cause.code() : cause.code();
         }
-        var grpc = GrpcStatus.of(Objects.requireNonNullElse(request.grpcStatus(), 0));
         return switch (request.outcome()) {
             case ABANDONED -> request.isUploadCut() ? Trouble.UPLOAD_CUT : Trouble.ABANDONED;
             case PARTLY_REJECTED ->
                 request.exportCounts() instanceof SpanCounts ? Trouble.SPANS_REJECTED : Trouble.RECORDS_REJECTED;
-            default -> Trouble.STATUS + (grpc == GrpcStatus.OK ? request.status() : grpc);
+            default -> Trouble.STATUS + request.directorStatus();
         };
     }
 

@@ -157,24 +157,28 @@ public final class DirectorPicker {
 
     /// Applies the rules of [ServiceRotation#applyPreferences] to a request, and also passes over Directors that
     /// refuse many requests. Only a Director that refuses nearly everything loses requests to standbys, to other
-    /// zones, or against their hash.
+    /// zones, or against their hash. Without a `hash_load_limit`, a key leaves only a Director whose refusals lose
+    /// the data, because the others are signs of load.
     private void applyPreferencesAndRefusals(DirectorChoice choice, DirectorQuery query) {
         boolean mayDraw = !query.hypothetical;
         boolean hashes = policy == BalancingPolicy.CONSISTENT_HASH;
         service.applySlowness(choice);
-        if (mayDraw && (!hashes || settings.hashLoadLimitPercent() != 0)) {
-            passOverRefusing(choice, NEARLY_ALL_REFUSED, EndpointHealth.ALL_REFUSED);
+        if (mayDraw) {
+            boolean onlyLosing = hashes && settings.hashLoadLimitPercent() == 0;
+            passOverRefusing(choice, NEARLY_ALL_REFUSED, EndpointHealth.ALL_REFUSED, onlyLosing);
         }
         service.applyWeightsAndZones(choice);
         if (mayDraw && !hashes) {
             choice.prefer(~query.withoutRoom, ExclusionReason.REFUSING);
-            passOverRefusing(choice, REFUSAL_TOLERANCE, NEARLY_ALL_REFUSED);
+            passOverRefusing(choice, REFUSAL_TOLERANCE, NEARLY_ALL_REFUSED, false);
         }
     }
 
     /// Excludes Directors at random, with a probability that grows with the excess of their refusal rate over the
     /// lowest rate. Only Directors whose excess is above `excessMin` and at most `excessMax` are affected.
-    private void passOverRefusing(DirectorChoice choice, int excessMin, int excessMax) {
+    ///
+    /// @param onlyLosing whether to spare the Directors whose refusals senders repeat
+    private void passOverRefusing(DirectorChoice choice, int excessMin, int excessMax, boolean onlyLosing) {
         int lowest = EndpointHealth.ALL_REFUSED;
         int highest = 0;
         for (long bits = choice.remaining(); bits != 0; bits &= bits - 1) {
@@ -183,9 +187,11 @@ public final class DirectorPicker {
             highest = Math.max(highest, rate);
         }
         for (long bits = highest == 0 ? 0 : choice.remaining(); bits != 0; bits &= bits - 1) {
-            int excess = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate() - lowest;
+            var endpoint = endpoint(Long.numberOfTrailingZeros(bits));
+            int excess = endpoint.refusalRate() - lowest;
             if (excess > excessMin
                     && excess <= excessMax
+                    && (!onlyLosing || endpoint.refusals.lastFaultLostData())
                     && random.nextInt(EndpointHealth.ALL_REFUSED)
                             < Math.min(PASS_OVER_MAX, PASS_OVER_FACTOR * (excess - REFUSAL_TOLERANCE))) {
                 choice.prefer(~Long.lowestOneBit(bits), ExclusionReason.REFUSING);

@@ -40,12 +40,16 @@ public final class RecentRefusals {
     private volatile long refusedNanos;
     private volatile boolean hasRefused;
     private volatile boolean acceptedAfterRefusing;
+    private volatile boolean lastFaultLostData;
     private volatile @Nullable Long noRoomNanos;
     private volatile @Nullable Long hungNanos;
 
     /// Records a complete answer as an acceptance or a refusal. An answer that finds fault with the request or
     /// reports an internal error is ignored, as it says nothing about overload.
     public void record(ExchangeOutcome answer, long nowNanos) {
+        if (answer.fault != ExchangeOutcome.Fault.NONE) {
+            lastFaultLostData = answer.fate != ExchangeOutcome.Fate.REFUSED;
+        }
         if (answer == ExchangeOutcome.ACCEPTED) {
             recordAcceptance(nowNanos);
         } else if (answer.fault == ExchangeOutcome.Fault.DIRECTOR && answer != ExchangeOutcome.INTERNAL_ERROR) {
@@ -86,6 +90,11 @@ public final class RecentRefusals {
     /// The number of refusals that [#record] has got so far, which [#forget] leaves as it is.
     long total() {
         return total.sum();
+    }
+
+    /// Whether the endpoint's latest answer other than a success was one after which senders do not try again.
+    boolean lastFaultLostData() {
+        return lastFaultLostData;
     }
 
     /// Whether the endpoint has said within the last second that it has no room.

@@ -2924,7 +2924,7 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, binary_gelf, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted, service_missing, spool_faulty or rollout_running; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep duplicate_sidecar, gateway_isolated, reload_rejected, list_ambiguous, fair_share_off, senders_locked_out, certificate_changed, issuer_unavailable, token_expiring or certificate_expiring"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, binary_gelf, channel_moved, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted, service_missing, spool_faulty or rollout_running; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep duplicate_sidecar, gateway_isolated, reload_rejected, list_ambiguous, fair_share_off, senders_locked_out, certificate_changed, issuer_unavailable, token_expiring or certificate_expiring"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
         ended: {type: boolean, description: "It happened in the last minute, and has stopped"}

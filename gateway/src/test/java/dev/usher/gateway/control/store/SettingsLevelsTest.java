@@ -181,6 +181,15 @@ class SettingsLevelsTest {
                         + " health_timeout=5m, soak=30s, canary=0, allow_version_skip=false}");
     }
 
+    /// The previous release has another default.
+    @Test
+    void theDefaultLoadLimitOfAHashIsWrittenOut() {
+        var policies = SampleSettings.parse("""
+                {"balancing": {"policy": "consistent_hash"}}""");
+
+        assertThat(SampleSettings.stored(policies).encode()).contains("\"hash_load_limit\":0");
+    }
+
     @Test
     void noHealthCheckIsKeptFromSidecars() {
         var policies = SampleSettings.parse("""

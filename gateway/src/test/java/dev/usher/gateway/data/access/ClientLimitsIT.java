@@ -57,7 +57,7 @@ class ClientLimitsIT {
                 var other = RawClient.connectFrom("127.0.0.2", gateway.port())) {
             var refused = firstRefusal(heavy, "");
 
-            assertThat(refused.status()).isEqualTo(429);
+            assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.code()).isEqualTo("rate_limited");
             assertThat(refused.field("retry-after")).isNotEmpty();
             assertThat(director.received().size()).isGreaterThanOrEqualTo(2);
@@ -113,7 +113,7 @@ class ClientLimitsIT {
             }
 
             assertThat(headers)
-                    .containsEntry("grpc-status", "8")
+                    .containsEntry("grpc-status", "14")
                     .containsKeys("grpc-status-details-bin", "x-request-id");
         }
     }

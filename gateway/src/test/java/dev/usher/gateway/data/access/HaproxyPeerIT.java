@@ -8,6 +8,7 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.ReceivedResponse;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests the PROXY protocol with HAProxy before and behind the gateway.
+/// Tests the PROXY protocol and health checks with HAProxy before and behind the gateway.
 @Tag("full")
 class HaproxyPeerIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -105,6 +107,28 @@ class HaproxyPeerIT {
             }
 
             assertThat(gateway.logEntry(0).source()).hasToString("127.0.0.77");
+        }
+    }
+
+    @Test
+    void aRateLimitDoesNotMakeHaproxyTakeTheGatewayForDown() throws IOException {
+        var options = "check inter 20ms fall 1\n  mode http\n  option log-health-checks";
+        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
+                        .listener("limits: {requests_per_second_per_source: 1}")
+                        .start();
+                var haproxy = startHaproxy("", gateway.port(), options);
+                var client = RawClient.connect(frontPort)) {
+            ConnectionFaults.await("HAProxy has checked", () -> haproxy.output().contains("succeeded"));
+            var replies = new ArrayList<ReceivedResponse>();
+            for (int i = 0; i < 100; i++) {
+                replies.add(client.post("/", "data"));
+            }
+
+            assertThat(replies)
+                    .filteredOn(reply -> reply.status() != 200)
+                    .hasSizeGreaterThan(10)
+                    .allMatch(reply -> reply.status() == 503 && "rate_limited".equals(reply.code()));
+            assertThat(haproxy.output()).doesNotContain("DOWN");
         }
     }
 

@@ -42,7 +42,7 @@ class TokenByteLimitIT {
                 var second = RawClient.connect(gateway.port())) {
             assertThat(first.send(request).reply().status()).isEqualTo(200);
             gateway.logEntry(0);
-            assertThat(second.send(request).reply().status()).isEqualTo(429);
+            assertThat(second.send(request).reply().status()).isEqualTo(503);
             assertThat(gateway.logEntry(1).detail()).isEqualTo("bytes_per_second of the token is 1KiB");
 
             time.advance(Duration.ofMillis(1));

@@ -134,6 +134,18 @@ class WeightsAndHashingTest {
     }
 
     @Test
+    void aBusyKeyStaysAtOneDirectorByDefault() {
+        var service = new Balanced("policy: consistent_hash", 100, 100, 100);
+        int home = service.choose(7).picked();
+
+        for (int i = 0; i < 100; i++) {
+            service.occupy(home);
+
+            assertThat(service.choose(7).picked()).isEqualTo(home);
+        }
+    }
+
+    @Test
     void oneHotKeyOverflowsAtTheLoadLimit() {
         var service = new Balanced("policy: consistent_hash, hash_load_limit: 150", 100, 100, 100, 100, 100);
         int home = service.choose(7).picked();
@@ -203,7 +215,7 @@ class WeightsAndHashingTest {
             policy: least_requests                         | 4
             policy: weighted                               | 1
             policy: round_robin                            | 1
-            policy: consistent_hash                        | 7
+            policy: consistent_hash, hash_load_limit: 150  | 7
             policy: consistent_hash, hash_load_limit: 110  | 1
             """)
     void aSlowStartLimitsTheShareHoweverBusyTheOthersAre(String balancing, int added) {

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
+import dev.usher.gateway.testkit.ReceivedResponse;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
@@ -19,6 +20,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -68,6 +70,97 @@ class FailingClusterIT {
                     .containsPattern("usher_fallback_active.* 0.0")
                     .containsPattern("usher_fallback_switches_total.* 1.0");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500 Bad, status_500", "502 Bad, status_502", "reset, director_reset"})
+    void aFailedTrialIsAnsweredWith503AndLosesNothing(String answer, String finding) throws IOException {
+        firstAnswer.set("500 Bad");
+        try (var gateway = start(1, first.port())) {
+            int sent = postEachSecond(gateway, 6, ONE).size();
+            gateway.logEntry(sent - 1);
+            var lost = lostRequests(gateway);
+            firstAnswer.set(answer);
+
+            ReceivedResponse reply;
+            do {
+                time.skip(Duration.ofSeconds(1));
+                try (var client = RawClient.connect(gateway.port())) {
+                    reply = client.post("/", "data");
+                }
+            } while (++sent < 40 && reply.status() == 202);
+
+            assertThat(reply.status()).isEqualTo(503);
+            assertThat(reply.field("retry-after")).isNotEmpty();
+            assertThat(gateway.logEntry(sent - 1).status()).isEqualTo(503);
+            assertThat(lostRequests(gateway)).isNotEmpty().isEqualTo(lost);
+            gateway.dataPlane().overview().measureNow();
+            assertThat(gateway.dataPlane().overview().findings())
+                    .extracting(each -> each.subject().code())
+                    .contains(finding)
+                    .doesNotContain("status_503");
+            assertThat(postEachSecond(gateway, 5, ONE)).containsOnly(202);
+        }
+    }
+
+    private static List<String> lostRequests(TestGateway gateway) {
+        return gateway.metrics()
+                .lines()
+                .filter(line -> line.contains("eu-west") && line.contains("outcome=\"lost\""))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedGrpcTrialIsAnsweredWithUnavailable(boolean onlyHead) throws IOException {
+        try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var standby = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = RoutingIT.start(
+                        TestGatewayOptions.with().ticker(time).listener(RoutingIT.FALLBACK),
+                        listener.getLocalPort(),
+                        standby.getLocalPort(),
+                        Map.of());
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            answerCalls(listener, onlyHead, "grpc-status: 13", "grpc-message: broken");
+            answerCalls(standby, onlyHead, "grpc-status: 0");
+
+            var ends = new ArrayList<Map<String, String>>();
+            for (int id = 1; id < 60; id += 2) {
+                time.skip(Duration.ofSeconds(1));
+                var response = client.request(id, "POST", "/", false, GRPC)
+                        .data(id, "\0\0\0\0\0", true)
+                        .response(id);
+                var fields = new HashMap<>(response.headers());
+                fields.putAll(response.trailers());
+                ends.add(fields);
+            }
+
+            assertThat(ends.getFirst()).containsEntry("grpc-status", "13");
+            assertThat(ends.subList(6, 30))
+                    .filteredOn(fields -> !"0".equals(fields.get("grpc-status")))
+                    .isNotEmpty()
+                    .allSatisfy(fields -> assertThat(fields)
+                            .containsEntry("grpc-status", "14")
+                            .containsEntry("grpc-message", "broken")
+                            .containsKey("grpc-status-details-bin"));
+        }
+    }
+
+    /// Ends each call of one connection with the fields `end`, until the gateway closes that connection.
+    private static void answerCalls(ServerSocket listener, boolean onlyHead, String... end) {
+        Thread.ofVirtual().start(new FutureTask<Void>(() -> {
+            try (var director = RawHttp2Connection.accept(listener)) {
+                while (true) {
+                    int stream = director.nextRequest().streamId();
+                    director.awaitFrame(Http2FrameTypes.DATA);
+                    if (onlyHead) {
+                        director.respond(stream, 200, true, end);
+                    } else {
+                        director.respond(stream, 200, false, GRPC).headers(stream, true, end);
+                    }
+                }
+            }
+        }));
     }
 
     @ParameterizedTest
@@ -254,7 +347,8 @@ class FailingClusterIT {
 
             assertThat(statuses.subList(5, 30))
                     .startsWith(202)
-                    .filteredOn(status -> status == 500)
+                    .containsOnly(202, 503)
+                    .filteredOn(status -> status == 503)
                     .hasSizeBetween(1, 2);
         }
     }

@@ -51,7 +51,7 @@ class FairShareIT {
             assertThat(counts.of("quiet", TAKEN)).isBetween(32, 40);
             assertThat(counts.of("shop", HELD)).isGreaterThan(1000);
             var refusal = agents.firstHeld("");
-            assertThat(refusal.status()).isEqualTo(429);
+            assertThat(refusal.status()).isEqualTo(503);
             assertThat(refusal.field("retry-after")).isIn("1", "2", "3");
             assertThat(agents.firstHeld("X-Prometheus-Remote-Write-Version: 0.1.0\r\n")
                             .status())
@@ -83,7 +83,7 @@ class FairShareIT {
                 calls.add(agents.call("shop-1", "/logs.Service/Export"));
             }
 
-            assertThat(calls.getLast()).containsEntry("grpc-status", "8").containsKey("grpc-status-details-bin");
+            assertThat(calls.getLast()).containsEntry("grpc-status", "14").containsKey("grpc-status-details-bin");
             assertThat(calls.getLast().get("grpc-message")).startsWith(HELD);
             time.skip(Duration.ofMillis(500));
             for (int i = 0; i < 30; i++) {
@@ -256,8 +256,9 @@ class FairShareIT {
         }
 
         private String endOfCall(String token) throws IOException {
-            var status = call(token, "/logs.Service/Export").get("grpc-status");
-            return "0".equals(status) ? TAKEN : "8".equals(status) ? HELD : REFUSED;
+            var fields = call(token, "/logs.Service/Export");
+            boolean held = fields.getOrDefault("grpc-message", "").startsWith(HELD);
+            return "0".equals(fields.get("grpc-status")) ? TAKEN : held ? HELD : REFUSED;
         }
 
         /// Returns the fields of the response, with its trailers.

@@ -123,7 +123,7 @@ class RoutingIT {
         var services = Map.of(new ServiceName("http"), setting(Map.of("X-Team", new HeaderSource.Attribute("team"))));
         try (var b = StubDirector.answering("b");
                 var gateway = start(withToken(FALLBACK), ConnectionFaults.closedPort(), b.port(), services)) {
-            assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(502);
+            assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(503);
             fail(gateway);
 
             var asked = new HypotheticalExchange(

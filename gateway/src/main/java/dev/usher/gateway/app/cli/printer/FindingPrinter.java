@@ -26,7 +26,7 @@ public record FindingPrinter(boolean severalGateways, boolean whole) {
     /// The codes of the findings about syslog framing. Those problems refuse no connection, so only a tap shows
     /// them.
     private static final Set<String> OF_FRAMING =
-            Set.of("no_separator", "nul_replaced", Trouble.TRUNCATED, Trouble.BINARY_GELF);
+            Set.of("no_separator", "nul_replaced", Trouble.TRUNCATED, Trouble.BINARY_GELF, Trouble.CHANNEL_MOVED);
 
     /// Returns the lines that describe `findings`, shortened towards `linesMax` lines unless everything is to
     /// be printed. Ongoing errors and their quotes are the last to be left out, and each cut is marked.

@@ -40,11 +40,11 @@ public record BalancingSettings(
                                     + " [split by trace](../traffic/tail-sampling.md). With `resource`, OTLP exports of logs,"
                                     + " metrics and traces are split by up to 64 named attributes of their resources, or by"
                                     + " all of them. With either, all other traffic is balanced by `least_requests`."),
-                    Keys.integer("hash_load_limit", 150, 0, 1_000)
+                    Keys.integer("hash_load_limit", 0, 0, 1_000)
                             .in("hashLoadLimitPercent")
                             .doc("For consistent_hash: a Director with this percentage of its fair share of the"
                                     + " exchanges in flight, and at least 8, is passed over. 100..1000, or 0 for"
-                                    + " never."),
+                                    + " never, which keeps each key at one Director."),
                     Keys.duration("drain_linger", "35s", "0s", "1h")
                             .doc(
                                     "With `hash_on: trace_id` or `resource`, a drain lasts until the Director has had its last part for this"

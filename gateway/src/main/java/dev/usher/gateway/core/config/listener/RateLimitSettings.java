@@ -38,7 +38,7 @@ public record RateLimitSettings(
     static final Section<RateLimitSettings> HTTP = COMMON.with(
                     rate(REQUESTS_PER_SOURCE, "requestsPerSource")
                             .doc(
-                                    "How many authorised requests one address may send in a second. Further ones get 429 and"
+                                    "How many authorised requests one address may send in a second. Further ones get 503 and"
                                             + " `Retry-After`."),
                     rate(REQUESTS_PER_TOKEN, "requestsPerToken")
                             .doc("How many requests may come in a second with one token or, without a token, with one"

@@ -26,6 +26,7 @@ final class ConnectResponse {
                 client,
                 "HTTP/1.1 " + HttpResponseStatus.valueOf(status) + "\r\n"
                         + (status == 407 ? "Proxy-Authenticate: Bearer\r\n" : "")
+                        + (status == 503 ? "Retry-After: 1\r\n" : "")
                         + "Content-Type: application/problem+json\r\nContent-Length: " + body.length()
                         + "\r\nConnection: close\r\n\r\n" + body);
         client.close();

@@ -113,7 +113,7 @@ function links(finding, status) {
   const found = cluster && ofAccess ? [[`Access to ${cluster}`, `/clusters/${cluster}/access`]] : [];
   const slowed = state === 'slowed';
   if (sender && code !== 'given_up') {
-    const ofAdmitted = ['no_separator', 'nul_replaced', 'truncated', 'binary_gelf', 'service_missing'];
+    const ofAdmitted = ['no_separator', 'nul_replaced', 'truncated', 'binary_gelf', 'channel_moved', 'service_missing'];
     const admitted = director || slowed || ofAdmitted.some((each) => each === code);
     // Only the gateway that saw an exchange remembers it.
     const scope = gateways[0] === status?.name ? (admitted ? 'recent' : 'refused') : 'hypothetical';

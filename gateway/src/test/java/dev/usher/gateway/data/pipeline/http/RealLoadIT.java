@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
@@ -75,6 +76,22 @@ class RealLoadIT {
     }
 
     @Test
+    void aKeyStaysAtADirectorThatAsksItsSendersToWait() throws IOException {
+        var busy = StubDirector.scripted("a", connection -> {
+            while (connection.request() != null) {
+                connection.send("HTTP/1.1 503 X\r\nRetry-After: 1\r\nContent-Length: 1\r\n\r\na");
+            }
+        });
+        try (var gateway = besideTwoOthers(busy)
+                        .balancing("policy: consistent_hash")
+                        .weights(100, 0, 0)
+                        .start();
+                var client = RawClient.connect(gateway.port())) {
+            assertThat(answersOfA(client, 200)).isEqualTo(200);
+        }
+    }
+
+    @Test
     void anIdleStreamKeepsNoRequestsFromItsDirector() throws IOException {
         var streaming = StubDirector.scripted("a", connection -> {
             for (var request = connection.request(); request != null; request = connection.request()) {
@@ -130,6 +147,33 @@ class RealLoadIT {
                         .isEqualTo(first);
             }
             assertThat(used).hasSize(3);
+        }
+    }
+
+    @Test
+    void eachMoveOfAChannelIsCountedAndShownAsAPossibleLoss() throws IOException {
+        try (var gateway = besideTwoOthers(StubDirector.answering("a")).start();
+                var client = RawClient.connect(gateway.port())) {
+            var path = "/services/collector/raw?channel=7";
+            var home = client.post(path, "event").body();
+            client.post(path, "event");
+            gateway.logEntry(1);
+            assertThat(gateway.metrics()).doesNotContainPattern("usher_hec_channel_moves_total\\{.*} [1-9]");
+
+            for (var health : List.of(DirectorHealth.DOWN, DirectorHealth.UP)) {
+                gateway.setHealth(home, health);
+                client.post(path, "event");
+                client.post(path, "event");
+                client.post("/services/collector/raw", "event without a channel");
+            }
+
+            gateway.logEntry(7);
+            assertThat(gateway.metrics()).containsPattern("usher_hec_channel_moves_total\\{.*eu-west.*} 2.0");
+            gateway.dataPlane().overview().measureNow();
+            assertThat(gateway.dataPlane().overview().findings())
+                    .filteredOn(finding -> "channel_moved".equals(finding.subject().code()))
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.text()).contains("HEC channels", "ossibly los"));
         }
     }
 

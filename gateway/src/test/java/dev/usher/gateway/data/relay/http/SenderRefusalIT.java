@@ -78,12 +78,14 @@ class SenderRefusalIT {
 
     @ParameterizedTest
     @CsvSource({
-        "/api/v1/write, X-Prometheus-Remote-Write-Version: 0.1.0, 503",
-        "/v1/traces, User-Agent: OTel-OTLP-Exporter-Python/1.30.0, 503",
-        "/services/collector/event, User-Agent: Fluent-Bit, 503",
-        "/v1/traces, User-Agent: OTel-OTLP-Exporter-Java/1.50.0, 429"
+        "/api/v1/write, X-Prometheus-Remote-Write-Version: 0.1.0",
+        "/v1/traces, User-Agent: OTel-OTLP-Exporter-Python/1.30.0",
+        "/services/collector/event, User-Agent: Fluent-Bit",
+        "/v1/traces, User-Agent: OTel-OTLP-Exporter-Java/1.50.0",
+        "/write?db=telegraf, User-Agent: Telegraf/1.30.0",
+        "/logs, User-Agent: Ruby"
     })
-    void aRateLimitIsNeverTakenForFinal(String path, String field, int status) throws IOException {
+    void aRateLimitIsNeverTakenForFinal(String path, String field) throws IOException {
         try (var gateway = options.listener("limits: {requests_per_second_per_source: 1}")
                         .start();
                 var client = RawClient.connect(gateway.port())) {
@@ -93,9 +95,9 @@ class SenderRefusalIT {
                 reply = post(client, path, field);
             }
 
-            assertThat(reply.status()).isEqualTo(status);
+            assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.field("retry-after")).isNotEmpty();
-            assertThat(gateway.logEntry(served).status()).isEqualTo(status);
+            assertThat(gateway.logEntry(served).status()).isEqualTo(503);
             assertThat(gateway.logEntry(served).cause()).isEqualTo(RejectionCause.RATE_LIMITED);
         }
     }

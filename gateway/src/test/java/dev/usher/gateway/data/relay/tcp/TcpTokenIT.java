@@ -110,8 +110,8 @@ class TcpTokenIT {
                     .startsWith("HTTP/1.1 400 ");
             director.kill();
             assertThat(responseTo(gateway, "Proxy-Authorization: Bearer sesame\r\n"))
-                    .startsWith("HTTP/1.1 502 ")
-                    .contains("director_connect_failed");
+                    .startsWith("HTTP/1.1 503 ")
+                    .contains("director_connect_failed", "\r\nRetry-After: ");
         }
     }
 

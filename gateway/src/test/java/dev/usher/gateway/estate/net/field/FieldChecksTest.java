@@ -221,8 +221,8 @@ class FieldChecksTest {
     @Test
     void aFloodHoldsBackOnlyItsTenantWhichTheStatusNamesAndUsesTheCapacity() {
         happen(Kind.TENANT_FLOOD, "host4", "the status does not name the tenant", 100, 104);
-        send(FLOODER, 101, 429);
-        send(QUIET, 101, 429);
+        holdBack(FLOODER, 101);
+        holdBack(QUIET, 101);
         send(QUIET, 102, Attempt.OK, "host4");
 
         assertThat(violations())
@@ -264,6 +264,12 @@ class FieldChecksTest {
         var message = new FieldMessage(sender, second, false);
         message.attempts().add(new Attempt(0, second * 1000L, second * 1000L, status, ""));
         Stream.of(hosts).forEach(host -> message.arrivals().add(new Arrival(host, second * 1000L, true, false)));
+        history.messages().put(message.id(), message);
+    }
+
+    private void holdBack(FieldSender sender, int second) {
+        var message = new FieldMessage(sender, second, false);
+        message.attempts().add(new Attempt(0, second * 1000L, second * 1000L, 503, "over_fair_share"));
         history.messages().put(message.id(), message);
     }
 

@@ -195,7 +195,7 @@ final class FieldExcuses {
     /// Only the tenant that floods may be held back.
     private Optional<FieldEvent> floodOfOwnTenant(FieldMessage message, Attempt attempt) {
         return history.during(attempt.from(), attempt.to(), TENANT_FLOOD)
-                .filter(_ -> message.sender().floods() && attempt.status() == 429)
+                .filter(_ -> message.sender().floods() && attempt.isHeldBack())
                 .findFirst();
     }
 

@@ -26,6 +26,10 @@ record FieldMessage(FieldSender sender, int number, boolean suspect, List<Attemp
         boolean isFinal() {
             return !Set.of(BROKEN, 429, 502, 503, 504).contains(status);
         }
+
+        boolean isHeldBack() {
+            return status == 503 && detail.contains("over_fair_share");
+        }
     }
 
     /// A Director can both store and refuse a message, as when it takes a part of a request.

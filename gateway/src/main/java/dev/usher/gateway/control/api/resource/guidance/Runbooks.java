@@ -26,6 +26,7 @@ final class Runbooks {
             Map.entry("abandoned", RUNBOOKS + "usherclusterslow"),
             Map.entry("spans_rejected", RUNBOOKS + "usherrequestsfailing"),
             Map.entry("not_split", "traffic/tail-sampling.md"),
+            Map.entry("channel_moved", "traffic/balancing.md#load-and-refusals"),
             Map.entry("binary_gelf", "traffic/syslog.md"),
             Map.entry("nul_replaced", "traffic/syslog.md"),
             Map.entry("set_aside", RUNBOOKS + "ushermessagessetaside"),

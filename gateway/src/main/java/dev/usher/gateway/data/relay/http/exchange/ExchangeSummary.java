@@ -21,6 +21,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
+import dev.usher.gateway.data.relay.http.message.ProxyStatusField;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,14 @@ public final class ExchangeSummary implements CountedRequest {
 
     /// Whether the Director's refusal says when to try again, by `Retry-After` or in its gRPC error fields.
     boolean namesTimeToWait;
+
+    /// Whether the Director is a gateway, and has refused the request for one of its limits on senders.
+    boolean limitedByNextGateway;
+
+    /// Whether the sender has got 503 or UNAVAILABLE in place of the Director's status; see [TrialAnswer].
+    boolean failedTrial;
+
+    long hecChannel;
 
     /// Whether the Director's response was relayed to its end, or both sides closed the WebSocket in order.
     boolean completed;
@@ -263,10 +272,15 @@ public final class ExchangeSummary implements CountedRequest {
     ///
     /// @param fields the head or the trailer that has the status, in its first `length` bytes
     public void setGrpcStatus(int code, byte[] fields, int length) {
+        if (failedTrial) {
+            // The client's stream reports the replaced status, but the Director is judged by its own.
+            return;
+        }
         grpcStatus = code;
         if (GrpcStatus.of(code) != GrpcStatus.OK) {
             grpcErrorFields = new String(fields, 0, length, StandardCharsets.ISO_8859_1);
             namesTimeToWait |= GrpcFields.waitMillis(grpcErrorFields) >= 0;
+            limitedByNextGateway |= ProxyStatusField.reportsLimit(grpcErrorFields);
         }
     }
 
@@ -292,6 +306,9 @@ public final class ExchangeSummary implements CountedRequest {
             return ExchangeOutcome.ofCause(cause, status, completed);
         }
         var answer = ExchangeOutcome.ofAnswer(status, grpcStatus, namesTimeToWait);
+        if (limitedByNextGateway && answer == ExchangeOutcome.BUSY) {
+            return ExchangeOutcome.THROTTLED;
+        }
         return answer == ExchangeOutcome.ACCEPTED && exportCounts != null && exportCounts.hasRejections()
                 ? ExchangeOutcome.PARTLY_REJECTED
                 : answer;
@@ -299,12 +316,12 @@ public final class ExchangeSummary implements CountedRequest {
 
     /// Returns what has become of the request's data, which is normally the fate of [#outcome]. But a plain
     /// request without a body, as for a browser's icon, counts as delivered whatever the Director has answered,
-    /// and a WebSocket upgrade that the Director rejects counts as refused instead of lost.
+    /// and a failed trial or a WebSocket upgrade that the Director rejects counts as refused instead of lost.
     @Override
     public Fate fate() {
         var outcome = outcome();
         if (cause != null || outcome == ExchangeOutcome.ABANDONED || grpc || announcedBody || bytesIn > 0) {
-            return outcome.fate;
+            return failedTrial ? Fate.REFUSED : outcome.fate;
         }
         if (upgrade) {
             return outcome.fate == Fate.LOST ? Fate.REFUSED : outcome.fate;
@@ -490,13 +507,28 @@ public final class ExchangeSummary implements CountedRequest {
     /// The response's status; 0 when none was sent.
     @Override
     public int status() {
-        return status;
+        return failedTrial && grpcErrorFields == null ? 503 : status;
+    }
+
+    @Override
+    public String directorStatus() {
+        return grpcErrorFields == null || grpcStatus == null
+                ? Integer.toString(status)
+                : GrpcStatus.of(grpcStatus).name();
+    }
+
+    @Override
+    public long hecChannel() {
+        return hecChannel;
     }
 
     /// Returns the status of a gRPC call: the gateway's own if the gateway has ended the call, and else the one
     /// in the answer. Null if there is none.
     @Override
     public @Nullable Integer grpcStatus() {
+        if (failedTrial && grpcErrorFields != null) {
+            return RpcStatus.UNAVAILABLE;
+        }
         return grpc && cause != null ? Integer.valueOf(RpcStatus.code(cause)) : grpcStatus;
     }
 

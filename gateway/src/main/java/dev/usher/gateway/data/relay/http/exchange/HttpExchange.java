@@ -12,8 +12,8 @@ import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
+import dev.usher.gateway.data.relay.http.message.ProxyStatusField;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import java.time.Duration;
 import java.util.Objects;
@@ -53,6 +53,9 @@ public final class HttpExchange extends RelayedExchange {
     private int bodyBytesHere;
     private @Nullable SlowClientDetector slowClient;
     private @Nullable OutcomeReporter outcome;
+
+    /// Null unless the request is a trial of a service that has failed.
+    private @Nullable TrialAnswer trialAnswer;
 
     private @Nullable AnswerSample sample;
     private @Nullable PeerComparison peers;
@@ -139,6 +142,7 @@ public final class HttpExchange extends RelayedExchange {
         state = State.CONNECTING;
         summary.authenticated = result;
         summary.authorisedNanos = now();
+        summary.hecChannel = HashKeys.channelOf(request.head());
         if (stages().dispatcher().hasFallback(this)) {
             outcome = new OutcomeReporter(
                     summary, (found, reason) -> stages().dispatcher().onOutcome(this, found, reason));
@@ -217,6 +221,7 @@ public final class HttpExchange extends RelayedExchange {
         }
         outcome.onClusterFailed();
         summary.authenticated = moved;
+        trialAnswer = null;
         triedDirectors.clearIndexes();
         return true;
     }
@@ -226,6 +231,7 @@ public final class HttpExchange extends RelayedExchange {
     public void sendAsTrial(AuthenticatedExchange trial) {
         if (mayGoTo(trial)) {
             summary.authenticated = trial;
+            trialAnswer = new TrialAnswer(summary, client, context.loop().random.nextInt());
         }
     }
 
@@ -255,19 +261,21 @@ public final class HttpExchange extends RelayedExchange {
         onResponseStart(response.status);
         summary.eventStream = !lengthKnown && request.head().methodIs("GET") && response.isEventStream();
         wait.onResponseHead(request.head(), response, lengthKnown, responseBytesHere);
-        if (outcome != null && LoopMarks.reportsLoop(response)) {
+        if (outcome != null && ProxyStatusField.reportsLoop(response)) {
             outcome.onFailed("the request has gone round in a loop");
         }
         if (summary.outcome() != ExchangeOutcome.ACCEPTED) {
             summary.namesTimeToWait = response.hasField("retry-after");
+            summary.limitedByNextGateway = ProxyStatusField.reportsLimit(response);
             summary.challenged = response.challenges(request.head());
-            sample = tryQuote() ? new AnswerSample(response, client) : null;
+            sample = tryQuote() ? new AnswerSample(response, towardsClient()) : null;
             if (request.head().directorHost == null) {
                 stages().dispatcher().onRefusalOfSendersHost(this, response.status);
             }
         }
         request.releaseCopy();
-        client.writeResponseHead(response, lengthKnown, responseBytesHere);
+        var forClient = trialAnswer == null ? response : trialAnswer.headFor(response);
+        client.writeResponseHead(forClient, lengthKnown, responseBytesHere);
     }
 
     private void onResponseStart(int status) {
@@ -277,7 +285,11 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     public BodySink responseBody() {
-        return sample == null ? client : sample;
+        return sample == null ? towardsClient() : sample;
+    }
+
+    private BodySink towardsClient() {
+        return trialAnswer == null ? client : trialAnswer;
     }
 
     /// Sets the comparison with other Directors by which the answer to this request is judged.
@@ -514,7 +526,8 @@ public final class HttpExchange extends RelayedExchange {
     ///
     /// @return false if there is no memory for the response
     private boolean writeErrorResponse(RejectionCause cause) {
-        var style = RefusalStyle.of(request.head());
+        var usual = RefusalStyle.of(request.head());
+        var style = trialAnswer == null ? usual : usual.forTrial();
         try {
             summary.bytesOut =
                     client.writeError(cause, ErrorResponse.detail(cause, summary.detail), style, request.id());

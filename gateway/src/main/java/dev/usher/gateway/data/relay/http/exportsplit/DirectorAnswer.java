@@ -166,7 +166,7 @@ record DirectorAnswer(
         if (body.length > 0) {
             exchange.client().write(Unpooled.wrappedBuffer(body), body.length);
         }
-        exchange.client().end(trailer);
+        exchange.responseBody().end(trailer);
         exchange.onResponseEnd();
     }
 }

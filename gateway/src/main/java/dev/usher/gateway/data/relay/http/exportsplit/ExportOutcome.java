@@ -8,7 +8,6 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.data.relay.exportsplit.ExportResponses;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
-import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -203,12 +202,7 @@ final class ExportOutcome {
     /// Returns null if the gateway must reject the export by itself.
     private @Nullable DirectorAnswer answer() {
         if (undelivered != null) {
-            var throttled = undelivered.answer;
-            return throttled != null
-                            && throttled.head().status == 429
-                            && RefusalStyle.of(exchange.requestHead()).dropsOn429()
-                    ? throttled.with(503, throttled.body())
-                    : throttled;
+            return undelivered.answer;
         }
         if (accepted == null && refusal != null) {
             // The sender learns the real reason, such as a wrong path or credential.

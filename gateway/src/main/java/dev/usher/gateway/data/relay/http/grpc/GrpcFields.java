@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.http.grpc;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import dev.usher.gateway.data.relay.http.message.LoopMarks;
+import dev.usher.gateway.data.relay.http.message.ProxyStatusField;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.util.Arrays;
 import java.util.Base64;
@@ -21,6 +21,9 @@ public final class GrpcFields {
     private static final Pattern DETAILS =
             Pattern.compile("(?md)^grpc-status-details-bin: ?((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2,3})?)");
 
+    private static final Pattern ABOUT_STATUS =
+            Pattern.compile("(?imd)^grpc-(status|status-details-bin|retry-pushback-ms):.*\n");
+
     private GrpcFields() {}
 
     /// Returns the trailer fields that tell a gRPC client of a rejection: an [RpcStatus], with a line break
@@ -31,15 +34,25 @@ public final class GrpcFields {
     public static byte[] trailer(RejectionCause cause, String detail, int randomNumber) {
         var lines = "grpc-status: " + RpcStatus.code(cause) + "\r\ngrpc-message: " + RpcStatus.message(cause, detail)
                 + "\r\n";
-        if (cause == RejectionCause.LOOP_DETECTED) {
-            lines += LoopMarks.STATUS_NAME + ": " + LoopMarks.STATUS_VALUE + "\r\n";
+        var proxyStatus = ProxyStatusField.valueFor(cause);
+        if (proxyStatus != null) {
+            lines += ProxyStatusField.NAME + ": " + proxyStatus + "\r\n";
         }
         if (RpcStatus.mayRetry(cause)) {
-            var details = RpcStatus.protobufStatus(cause, detail, randomNumber);
-            lines += "grpc-status-details-bin: "
-                    + Base64.getEncoder().withoutPadding().encodeToString(details) + "\r\n";
+            lines += detailsLine(RpcStatus.protobufStatus(cause, detail, randomNumber));
         }
         return HttpCharacters.bytes(lines);
+    }
+
+    /// Returns the header `lines` with the status UNAVAILABLE and a time to wait in place of their own status.
+    /// Their `grpc-message` stays.
+    public static String asUnavailable(String lines, int randomNumber) {
+        return ABOUT_STATUS.matcher(lines).replaceAll("") + "grpc-status: " + RpcStatus.UNAVAILABLE + "\r\n"
+                + detailsLine(RpcStatus.protobufStatus(RpcStatus.UNAVAILABLE, "", randomNumber));
+    }
+
+    private static String detailsLine(byte[] status) {
+        return "grpc-status-details-bin: " + Base64.getEncoder().withoutPadding().encodeToString(status) + "\r\n";
     }
 
     /// Returns the `grpc-status` in a response's head, or null if there is none. Only a response that consists

@@ -135,7 +135,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         upstream.answered = true;
         var current = exchange;
         if (current != null) {
-            current.client().end(trailer);
+            current.responseBody().end(trailer);
             current.onResponseEnd();
         }
     }

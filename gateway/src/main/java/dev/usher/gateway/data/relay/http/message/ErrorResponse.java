@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP response to a rejected request. Its body is a problem document (RFC 9457) or OTLP's status, and a
-/// 429 or 503 has `Retry-After`. *Immutable.*
+/// 503 has `Retry-After`. *Immutable.*
 ///
 /// @param fields the values of the header fields by name, in the order in which they are written
 @SuppressWarnings("ArrayRecordComponent") // Never compared; only copied to buffers.
@@ -21,6 +21,8 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
 
     /// The HTTP status and the explanation for each cause that gets a response. For all other causes, and where
     /// no request was read, as at a connection limit, the connection is closed without a response.
+    ///
+    /// Whatever is refused for the moment gets 503, which is the only status that all senders repeat.
     private static final Map<RejectionCause, Problem> PROBLEMS = Map.ofEntries(
             problem(RejectionCause.BAD_REQUEST, 400, "The request is not valid HTTP."),
             problem(RejectionCause.PLAIN_HTTP_ON_TLS, 400, "This port speaks TLS: use https:// instead of http://."),
@@ -75,21 +77,20 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             problem(RejectionCause.EXPORT_MALFORMED, 400, "The export is not valid OTLP."),
             problem(RejectionCause.EXPORT_TOO_LARGE, 413, "The export is too large."),
             problem(RejectionCause.EXPORT_UNSUPPORTED, 415, "The gateway cannot read this export."),
-            problem(RejectionCause.CONNECTION_LIMIT, 429, "The listener has reached its connection limit."),
-            problem(RejectionCause.SOURCE_LIMIT, 429, "The source address has reached its connection limit."),
-            problem(RejectionCause.RATE_LIMITED, 429, "Too many requests."),
+            problem(RejectionCause.CONNECTION_LIMIT, 503, "The listener has reached its connection limit."),
+            problem(RejectionCause.SOURCE_LIMIT, 503, "The source address has reached its connection limit."),
+            problem(RejectionCause.RATE_LIMITED, 503, "Too many requests."),
             problem(
                     RejectionCause.OVER_FAIR_SHARE,
-                    429,
+                    503,
                     "The Directors are full, and this tenant sends more than its share."),
-            // Not 500, after which OpenTelemetry's exporters discard their data.
             problem(RejectionCause.INTERNAL_ERROR, 503, "Internal error of the gateway; see its log."),
             problem(
                     RejectionCause.HEADER_TOO_LARGE,
                     431,
                     "The request's headers are larger than the listener or the Director allows."),
-            problem(RejectionCause.DIRECTOR_CONNECT_FAILED, 502, "No Director could be connected."),
-            problem(RejectionCause.DIRECTOR_TLS_FAILED, 502, "The TLS handshake with the Director failed."),
+            problem(RejectionCause.DIRECTOR_CONNECT_FAILED, 503, "No Director could be connected."),
+            problem(RejectionCause.DIRECTOR_TLS_FAILED, 503, "The TLS handshake with the Director failed."),
             problem(
                     RejectionCause.DIRECTOR_WITHOUT_HTTP2,
                     502,
@@ -109,8 +110,6 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     RejectionCause.UNKNOWN_CLUSTER,
                     503,
                     "The route for this request leads to a cluster that does not exist."),
-            // Not 508, after which senders discard their data. With Retry-After, no gateway on the way ejects or
-            // retries.
             problem(RejectionCause.LOOP_DETECTED, 503, "The request has come back to a gateway that has relayed it."),
             problem(RejectionCause.ROUTE_CHANGED, 503, "The route for this request was changed."),
             problem(RejectionCause.LISTENER_CHANGED, 503, "The listener was changed or removed; connect again."),
@@ -168,7 +167,7 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
     /// After how many seconds a client should try again.
     ///
     /// @param randomNumber any number; spreads the retries of clients over time
-    static int retryAfterSeconds(int randomNumber) {
+    public static int retryAfterSeconds(int randomNumber) {
         return 1 + Math.floorMod(randomNumber, RETRY_AFTER_SPREAD_SECONDS);
     }
 
@@ -203,11 +202,12 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
         fields.put("Cache-Control", "no-store");
         switch (status) {
             case 401 -> fields.put("WWW-Authenticate", "Bearer realm=\"usher\"");
-            case 429, 503 -> fields.put("Retry-After", Integer.toString(retryAfterSeconds(randomNumber)));
+            case 503 -> fields.put("Retry-After", Integer.toString(retryAfterSeconds(randomNumber)));
             default -> {}
         }
-        if (cause == RejectionCause.LOOP_DETECTED) {
-            fields.put(LoopMarks.STATUS_NAME, LoopMarks.STATUS_VALUE);
+        var proxyStatus = ProxyStatusField.valueFor(cause);
+        if (proxyStatus != null) {
+            fields.put(ProxyStatusField.NAME, proxyStatus);
         }
         if (requestId != null) {
             fields.put("X-Request-Id", requestId);

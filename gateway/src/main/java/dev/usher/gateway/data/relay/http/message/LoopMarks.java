@@ -7,12 +7,6 @@ import java.util.HexFormat;
 /// has its own, as a request that comes back to another route goes on elsewhere. *Thread-safe:* the array is replaced
 /// whole.
 public final class LoopMarks {
-    /// The name of the response field (RFC 9209) by which a refusal tells the gateways on its way back that
-    /// their Director leads to a loop.
-    public static final String STATUS_NAME = "proxy-status";
-
-    public static final String STATUS_VALUE = "usher; error=proxy_loop_detected";
-
     private static final String NAME = "CDN-Loop: ";
     private static final String PREFIX = "usher-";
     private static final String IN_VIA = " usher";
@@ -45,10 +39,6 @@ public final class LoopMarks {
             lines = known;
         }
         return known[route];
-    }
-
-    public static boolean reportsLoop(HttpHead response) {
-        return response.hasField(STATUS_NAME, STATUS_VALUE);
     }
 
     /// Whether field `i` is a `CDN-Loop` field with the mark of any Usher gateway. No service's settings remove

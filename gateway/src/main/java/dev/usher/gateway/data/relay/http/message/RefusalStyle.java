@@ -10,8 +10,8 @@ import java.util.Locale;
 ///
 /// @param dropsOn408 whether the sender would drop its data after a 408, and so gets 503 instead. That holds
 ///     for any request that may carry data, since hardly any sender of telemetry repeats it
-/// @param dropsOn429 whether the sender is known to take 429 for final, and so gets 503 instead
-public record RefusalStyle(Format format, boolean dropsOn408, boolean dropsOn429) {
+/// @param ofTrial whether the request is a trial of a service that has failed, and so gets 503 for any failure
+public record RefusalStyle(Format format, boolean dropsOn408, boolean ofTrial) {
     static final RefusalStyle STANDARD = new RefusalStyle(Format.PROBLEM, false, false);
 
     private static final List<String> OTLP_PATHS =
@@ -41,14 +41,9 @@ public record RefusalStyle(Format format, boolean dropsOn408, boolean dropsOn429
         if (request.isGrpc || request.methodIs("GET") || request.methodIs("HEAD")) {
             return STANDARD;
         }
-        var path = request.path();
-        var agent = lowerCaseValue(request, "user-agent");
-        boolean otlp = agent.contains("otlp") || OTLP_PATHS.stream().anyMatch(path::endsWith);
-        // Among the clients of Splunk's HEC, older versions of Fluent Bit repeat no 4xx.
-        boolean dropsOn429 = request.hasField("x-prometheus-remote-write-version")
-                || agent.contains("otlp-exporter-python")
-                || path.contains("/services/collector");
-        return new RefusalStyle(otlp ? otlpFormat(request) : Format.PROBLEM, true, dropsOn429);
+        boolean otlp = lowerCaseValue(request, "user-agent").contains("otlp")
+                || OTLP_PATHS.stream().anyMatch(request.path()::endsWith);
+        return new RefusalStyle(otlp ? otlpFormat(request) : Format.PROBLEM, true, false);
     }
 
     private static Format otlpFormat(HttpHead request) {
@@ -67,9 +62,13 @@ public record RefusalStyle(Format format, boolean dropsOn408, boolean dropsOn429
         return i < 0 ? "" : request.value(i).toLowerCase(Locale.ROOT);
     }
 
+    public RefusalStyle forTrial() {
+        return new RefusalStyle(format, dropsOn408, true);
+    }
+
     /// The status that this sender gets for `cause`.
     public int status(RejectionCause cause) {
         int usual = ErrorResponse.status(cause);
-        return usual == 408 && dropsOn408 || usual == 429 && dropsOn429 ? 503 : usual;
+        return usual == 408 && dropsOn408 || (usual == 502 || usual == 504) && ofTrial ? 503 : usual;
     }
 }

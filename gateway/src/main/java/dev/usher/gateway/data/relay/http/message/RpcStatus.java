@@ -11,16 +11,15 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /// A rejection as a `google.rpc.Status`, which gRPC and OTLP/HTTP use: a code, and when to try again where that
-/// makes sense. Of the codes used here, telemetry exporters keep their data only for UNAVAILABLE, and for
-/// RESOURCE_EXHAUSTED with RetryInfo. *Stateless.*
+/// makes sense. Of the codes used here, telemetry exporters keep their data only for UNAVAILABLE. *Stateless.*
 public final class RpcStatus {
+    public static final int UNAVAILABLE = 14;
 
     private static final String RETRY_INFO = "type.googleapis.com/google.rpc.RetryInfo";
     private static final int INVALID_ARGUMENT = 3;
     private static final int PERMISSION_DENIED = 7;
     private static final int RESOURCE_EXHAUSTED = 8;
     private static final int UNIMPLEMENTED = 12;
-    private static final int UNAVAILABLE = 14;
     private static final int UNAUTHENTICATED = 16;
 
     private RpcStatus() {}
@@ -29,13 +28,7 @@ public final class RpcStatus {
         return switch (cause) {
             case NO_ROUTE, EXPORT_UNSUPPORTED -> UNIMPLEMENTED;
             case BAD_REQUEST, UNSUPPORTED_CODING, PLAIN_HTTP_ON_TLS, EXPORT_MALFORMED -> INVALID_ARGUMENT;
-            case BODY_TOO_LARGE,
-                    HEADER_TOO_LARGE,
-                    EXPORT_TOO_LARGE,
-                    CONNECTION_LIMIT,
-                    SOURCE_LIMIT,
-                    RATE_LIMITED,
-                    OVER_FAIR_SHARE -> RESOURCE_EXHAUSTED;
+            case BODY_TOO_LARGE, HEADER_TOO_LARGE, EXPORT_TOO_LARGE -> RESOURCE_EXHAUSTED;
             default ->
                 switch (ErrorResponse.status(cause)) {
                     case 401 -> UNAUTHENTICATED;
@@ -46,10 +39,7 @@ public final class RpcStatus {
     }
 
     public static boolean mayRetry(RejectionCause cause) {
-        return switch (cause) {
-            case BODY_TOO_LARGE, HEADER_TOO_LARGE, EXPORT_TOO_LARGE -> false;
-            default -> code(cause) == UNAVAILABLE || code(cause) == RESOURCE_EXHAUSTED;
-        };
+        return code(cause) == UNAVAILABLE;
     }
 
     public static String message(RejectionCause cause, String detail) {
@@ -64,12 +54,16 @@ public final class RpcStatus {
     /// Returns a `google.rpc.Status` for the rejection, encoded as Protocol Buffers. It has a
     /// `google.rpc.RetryInfo`, whose delay `randomNumber` varies, if another attempt may succeed.
     public static byte[] protobufStatus(RejectionCause cause, String detail, int randomNumber) {
+        return protobufStatus(code(cause), message(cause, detail), randomNumber);
+    }
+
+    public static byte[] protobufStatus(int code, String message, int randomNumber) {
         var bytes = new ByteArrayOutputStream();
         var out = CodedOutputStream.newInstance(bytes);
         try {
-            out.writeInt32(1, code(cause));
-            out.writeString(2, message(cause, detail));
-            if (mayRetry(cause)) {
+            out.writeInt32(1, code);
+            out.writeString(2, message);
+            if (code == UNAVAILABLE) {
                 out.writeMessage(3, retryInfo(ErrorResponse.retryAfterSeconds(randomNumber)));
             }
             out.flush();

@@ -130,20 +130,15 @@ class TraceFailuresIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "GRPC, 0, 14, Java, 14",
-        "PROTOBUF, 503, 0, Java, 503",
-        "JSON, 429, 0, Java, 429",
-        "PROTOBUF, 429, 0, OTel-OTLP-Exporter-Python/1, 503"
-    })
+    @CsvSource({"GRPC, 0, 14, 14", "PROTOBUF, 503, 0, 503", "JSON, 429, 0, 429"})
     void aThrottledPartStaysAndTheSenderRepeatsTheExport(
-            ExportFormat format, int status, int grpcStatus, String agent, int expected) {
+            ExportFormat format, int status, int grpcStatus, int expected) {
         odd.otherwise = request -> {
             request.response().putHeader("retry-after", "7");
             Samplers.answer(request, status, grpcStatus, new byte[0]);
         };
         try (var gateway = start("", samplers.all)) {
-            var reply = samplers.export(gateway, format, export, "user-agent", agent);
+            var reply = samplers.export(gateway, format, export);
 
             assertThat(reply.status()).isEqualTo(expected);
             assertThat(reply.headers().get("retry-after")).isEqualTo("7");

@@ -52,8 +52,6 @@ class GrpcFieldsTest {
             RejectionCause.EXPORT_UNSUPPORTED,
             RejectionCause.HEADER_TOO_LARGE);
 
-    private static final Set<String> REPEATED_BY_EXPORTERS = Set.of("8", "14");
-
     private static Map<String, String> trailer(RejectionCause cause, int randomNumber) {
         var text = new String(
                 GrpcFields.trailer(cause, ErrorResponse.detail(cause), randomNumber), StandardCharsets.US_ASCII);
@@ -67,8 +65,7 @@ class GrpcFieldsTest {
     @EnumSource
     void exportersRepeatWhatMaySucceedLater(RejectionCause cause) {
         var trailer = trailer(cause, 0);
-        boolean repeated = trailer.containsKey("grpc-status-details-bin")
-                && REPEATED_BY_EXPORTERS.contains(trailer.get("grpc-status"));
+        boolean repeated = trailer.containsKey("grpc-status-details-bin") && "14".equals(trailer.get("grpc-status"));
 
         assertThat(repeated).isEqualTo(!PERMANENT.contains(cause));
         assertThat(trailer.get("grpc-message")).startsWith(cause.code() + ": ").matches("[ -$&-~]+");
@@ -80,7 +77,7 @@ class GrpcFieldsTest {
         var details = UnknownFieldSet.parseFrom(
                 Base64.getDecoder().decode(Objects.requireNonNull(trailer.get("grpc-status-details-bin"))));
 
-        assertThat(details.getField(1).getVarintList()).containsExactly(8L);
+        assertThat(details.getField(1).getVarintList()).containsExactly(14L);
         assertThat(details.getField(2).getLengthDelimitedList().getFirst().toStringUtf8())
                 .isEqualTo(trailer.get("grpc-message"));
         var retryInfo =

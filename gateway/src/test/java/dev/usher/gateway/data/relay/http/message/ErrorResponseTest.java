@@ -38,22 +38,18 @@ class ErrorResponseTest {
         assertThat(out.toString(US_ASCII)).startsWith("HTTP/1.1 413 Content Too Large\r\n");
     }
 
-    /// After any other status OTLP exporters discard their data.
+    /// Some senders repeat a request only after 503.
     @ParameterizedTest
     @EnumSource(
-            names = {
-                "INTERNAL_ERROR",
-                "OVERLOADED",
-                "NOT_READY",
-                "SHUTTING_DOWN",
-                "SOURCE_LIMIT",
-                "CLUSTER_DISABLED",
-                "ROUTE_CHANGED",
-                "DIRECTOR_DRAINED",
-                "DIRECTOR_RESET",
-                "DIRECTOR_TIMEOUT"
-            })
-    void passingConditionsHaveAStatusThatExportersRetry(RejectionCause cause) {
-        assertThat(ErrorResponse.status(cause)).isIn(429, 502, 503, 504);
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"DIRECTOR_RESET", "DIRECTOR_TIMEOUT", "DIRECTOR_WITHOUT_HTTP2", "HEADER_TIMEOUT"})
+    void whateverIsRefusedForTheMomentGets503AndATimeToWait(RejectionCause cause) {
+        if (RpcStatus.mayRetry(cause) && ErrorResponse.status(cause) != 0) {
+            var response = ErrorResponse.of(cause, 7);
+            assertThat(response.status()).isEqualTo(503);
+            assertThat(response.fields()).containsKey("Retry-After");
+        } else {
+            assertThat(ErrorResponse.status(cause)).isNotIn(429, 502, 503, 504);
+        }
     }
 }
