@@ -356,8 +356,8 @@ listeners:
       max_size: 64KiB
       # How much may wait for a Director before the Device is no longer read. 1KiB..1GiB. Default: 4MiB.
       queue_size: 4MiB
-      # If no Director takes a message for this long and the queue is full, the Device's connection is closed. The queue of
-      # a closed connection is lost after this time. 100ms..1d. Default: 5m.
+      # With spool: off, if no Director takes a message for this long and the queue is full, the Device's connection is
+      # closed. The queue of a closed connection is lost after this time. 100ms..1d. Default: none.
       queue_timeout: 5m
       # After this much, the Director has to confirm: the gateway ends its output, waits for the Director to close, and
       # connects again. It is about the most that is sent twice. 1KiB..1GiB. Default: 8MiB.
@@ -441,7 +441,8 @@ listeners:
       idle: 1h
       # With request_reply, how long a drain or a shutdown waits for a reply. 100ms..1d. Default: 5s.
       reply: 5s
-      # How long datagrams wait while no Director takes them. 100ms..1d. Default: 10s.
+      # Without a spool, how long datagrams wait while no Director takes them. Without this key, copies and the datagrams
+      # of request_reply wait for 10s. 100ms..1d. Default: none.
       queue: 10s
 
     # A listener that takes syslog by UDP, and sends it on by TCP.

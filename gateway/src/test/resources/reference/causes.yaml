@@ -71,7 +71,7 @@ meanings:
   bad_request: The client broke the rules of its protocol. Examples are malformed or ambiguous HTTP, a path with a `..` segment where routes match by path, a malformed PROXY header, broken syslog framing, and a datagram that is not of the listener's flow protocol.
   body_too_large: The body of the request is larger than `limits.body_size` of the listener. With UDP, the datagram would exceed 65,507 bytes together with the header that `source_address` adds.
   client_certificate_invalid: The client certificate that the connection began with is no longer accepted, because it has expired or was revoked, or because its authority is no longer trusted.
-  cluster_disabled: The route leads to a cluster that an operator has disabled.
+  cluster_disabled: The route leads to a cluster that an operator has disabled. Syslog messages and datagrams are not refused, but wait for the cluster, and have this cause only if there is no room for them.
   connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another. A closed syslog connection counts too, while its messages wait for a Director.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
   director_drained: The gateway has ended the exchange because its Director was drained, was removed, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.

@@ -53,7 +53,7 @@ public record ClusterConditionRules(
     /// Returns the cluster's condition, which is the most severe result of all rules; among equals the first.
     Condition condition(long now) {
         if (!enabled) {
-            return State.DISABLED.inactive("Refuses all traffic until it is enabled.");
+            return State.DISABLED.inactive("Gets no traffic until it is enabled. Messages of Devices wait for it.");
         }
         return Stream.of(
                         byOutage(),

@@ -153,7 +153,8 @@ public final class SnapshotBuilder {
                 IpAllowList.of(settings.trustedProxies()),
                 settings.tokenRequirement(),
                 Map.of(),
-                syslog == null ? null : syslog.directorProtocol());
+                syslog == null ? null : syslog.directorProtocol(),
+                settings.protocol().keepsMessages());
     }
 
     /// Returns the union of `lists`, which is the addresses that at least one cluster behind a listener allows. For

@@ -70,7 +70,8 @@ final class SnapshotStateMerger {
                 reuseAllowList(before.trustedProxies(), declared.trustedProxies()),
                 declared.tokenRequirement(),
                 declared.deviceClusters(),
-                declared.syslogProtocol());
+                declared.syslogProtocol(),
+                declared.keepsMessages());
         return next.equals(before) ? before : next;
     }
 

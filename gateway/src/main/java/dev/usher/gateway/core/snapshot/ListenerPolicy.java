@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///     them. The map is shared, and never changed.
 /// @param syslogProtocol the protocol by which Directors get the listener's syslog messages; null unless they
 ///     get them by TCP or OTLP
+/// @param keepsMessages whether messages wait while no Director takes them, so that their senders are admitted even
+///     while their cluster is disabled
 public record ListenerPolicy(
         ListenerName name,
         RouteTable table,
@@ -32,13 +34,15 @@ public record ListenerPolicy(
         IpAllowList trustedProxies,
         TokenRequirement tokenRequirement,
         Map<IpAddress, ClusterName> deviceClusters,
-        @Nullable DirectorProtocol syslogProtocol) {
+        @Nullable DirectorProtocol syslogProtocol,
+        boolean keepsMessages) {
 
     public ListenerPolicy {
         connectionDenyLists = List.copyOf(connectionDenyLists);
     }
 
-    /// Creates a policy that has no deny lists, no assignments of Devices to clusters, and no syslog protocol.
+    /// Creates a policy that has no deny lists, no assignments of Devices to clusters, and no syslog protocol. It
+    /// keeps no messages.
     public ListenerPolicy(
             ListenerName name,
             List<RoutingRule> routes,
@@ -53,7 +57,8 @@ public record ListenerPolicy(
                 trustedProxies,
                 tokenRequirement,
                 Map.of(),
-                null);
+                null,
+                false);
     }
 
     /// Returns the listener's routes in the order in which they are tried; the first that matches wins. Each
@@ -80,7 +85,8 @@ public record ListenerPolicy(
                 trustedProxies,
                 tokenRequirement,
                 deviceClusters,
-                syslogProtocol);
+                syslogProtocol,
+                keepsMessages);
     }
 
     public boolean hasLists() {
@@ -96,6 +102,7 @@ public record ListenerPolicy(
                 trustedProxies,
                 tokenRequirement,
                 assigned,
-                syslogProtocol);
+                syslogProtocol,
+                keepsMessages);
     }
 }

@@ -1,9 +1,10 @@
 package dev.usher.gateway.core.verdict;
 
-import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerLastMinute.Step;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advice) {
     private static final String SPOOL_FAULTY = "spool_faulty";
     private static final String SET_ASIDE = "set_aside";
-    private static final String SERVICE_MISSING = "service_missing";
 
     Stream<Finding> all() {
         var spool = pair.spool();
@@ -62,7 +62,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         var flow = pair.presentFlow();
         var toEmpty = spool.secondsToEmpty();
         var trend = new BacklogTrend(pair.steps());
-        if (down.isEmpty() && missingService() == null && trend.isUnderControl()) {
+        if (down.isEmpty() && BacklogHold.of(pair) == null && trend.isUnderControl()) {
             var words = new Finding.Words(
                     "the spool of " + pair.label() + " is being replayed",
                     messages + " left" + (toEmpty == null ? "" : ", for about " + FigureFormat.time(toEmpty)),
@@ -102,7 +102,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
     }
 
     private Finding withFailedExport(Finding backlog) {
-        var trouble = down.isEmpty() ? failedExport() : null;
+        var trouble = down.isEmpty() && BacklogHold.of(pair) == null ? failedExport() : null;
         if (trouble == null) {
             return backlog;
         }
@@ -155,11 +155,14 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
     /// Returns the error finding for a spool that is full or cannot use its disk.
     private Finding ofUnusable(SpoolBacklog spool) {
         var name = "the spool of " + spool.listener();
+        var hold = BacklogHold.of(pair);
         var words = spool.fault() == null
                 ? new Finding.Words(
                         name + " is full",
                         content(spool),
-                        advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK)))
+                        hold == null
+                                ? advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK))
+                                : "Raise spool.size. " + hold.nextStep())
                 : new Finding.Words(name + " cannot use its disk", content(spool), "Mend the disk: " + spool.fault());
         var subject = subject();
         var code = spool.fault() == null ? null : SPOOL_FAULTY;
@@ -187,15 +190,36 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         return Stream.of(Finding.note(Finding.State.SPOOLING, subject, words));
     }
 
-    static Finding ofOrphan(SpoolBacklog spool) {
+    /// Returns the finding for a spool that no listener uses.
+    ///
+    /// @param listeners the settings of all listeners in force
+    static Finding ofOrphan(SpoolBacklog spool, List<ListenerSettings> listeners) {
         var words = new Finding.Words(
                 "no listener replays the spool of " + spool.listener(),
                 content(spool),
-                "To deliver the messages, restore the listener, on any port. To give them up, delete " + spool.folder()
-                        + ".");
+                "To deliver the messages, " + editThatReplays(spool, listeners) + ". To give them up, delete "
+                        + spool.folder() + ".");
         var subject = new Finding.Subject(spool.listener(), List.of(), null, null, null);
         return new Finding(
                 Finding.State.SPOOLING, Finding.Severity.WARNING, subject, words, 0, TrafficUnit.MESSAGES, null);
+    }
+
+    private static String editThatReplays(SpoolBacklog spool, List<ListenerSettings> listeners) {
+        var kind = spool.protocol().equals("udp") ? "UDP listener" : "syslog listener";
+        var namesake = listeners.stream()
+                .filter(each -> each.name().equals(spool.listener()))
+                .map(ListenerSettings::protocol)
+                .findFirst()
+                .orElse(null);
+        if (namesake == null) {
+            return "add a " + kind + " named " + spool.listener() + ", on any port";
+        }
+        if (!namesake.keepsMessages() || !namesake.name().name().equalsIgnoreCase(spool.protocol())) {
+            return "rename the folder to NAME." + spool.protocol() + ", and add a " + kind + " NAME, on any port";
+        }
+        return namesake.spool() == null
+                ? "remove spool: off from the listener"
+                : "set the listener's spool.dir to " + Path.of(spool.folder()).getParent();
     }
 
     private static String content(SpoolBacklog spool) {
@@ -219,17 +243,10 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         return seconds == null ? "" : ", room for about " + FigureFormat.time(seconds);
     }
 
-    /// Returns the service that the cluster lacks and for which messages wait, or null. It is always null for
-    /// requests, which are refused at once instead of waiting.
-    private @Nullable ServiceName missingService() {
-        return pair.unit() == TrafficUnit.REQUESTS ? null : pair.pair().missingService();
-    }
-
     private Finding.Words words(String effect) {
-        var missing = missingService();
-        if (missing != null) {
-            var words = TroubleWords.ofMissingService(missing);
-            return new Finding.Words(words.cause(pair, pair.pair().cluster(), false), effect, words.nextStep());
+        var hold = BacklogHold.of(pair);
+        if (hold != null) {
+            return new Finding.Words(hold.cause(), effect, hold.nextStep());
         }
         if (!down.isEmpty()) {
             var ejected = down.stream()
@@ -254,8 +271,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         return new Finding.Words(
                 "Directors of " + pair.label() + " have not caught up",
                 effect,
-                nextStep.orElse("If that lasts, check whether they hang or are overloaded, and that each sender"
-                        + " still has a route."));
+                nextStep.orElse("If that lasts, check whether they hang or are overloaded."));
     }
 
     private Optional<ListenerLastMinute.Obstacle> obstacle() {
@@ -265,9 +281,10 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
     }
 
     private Finding.Subject subject() {
-        if (missingService() != null) {
-            var sender = Objects.toString(pair.affected().delayed(), null);
-            return new Finding.Subject(pair.listener(), pair.clusters(), SERVICE_MISSING, sender, null);
+        var hold = BacklogHold.of(pair);
+        if (hold != null) {
+            var sender = Objects.toString(hold.sender(), null);
+            return new Finding.Subject(pair.listener(), pair.clusters(), hold.code(), sender, null);
         }
         var director = down.stream()
                 .flatMap(each -> each.out().stream())

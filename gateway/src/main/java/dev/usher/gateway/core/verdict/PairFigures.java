@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerLastMinute.Step;
 import java.util.List;
@@ -32,12 +33,16 @@ public record PairFigures(
     ///     what has no route
     /// @param shared whether the listener also leads to other clusters
     /// @param missingService a service that a route needs and the cluster lacks; null if there is none
+    /// @param disabled whether an operator has disabled the cluster
+    /// @param blocked why spooled messages whose target is gone cannot follow their Device; null if there are none
     public record Pair(
             ListenerName listener,
             TrafficUnit unit,
             @Nullable ClusterName cluster,
             boolean shared,
-            @Nullable ServiceName missingService) {}
+            @Nullable ServiceName missingService,
+            boolean disabled,
+            @Nullable BlockedReplay blocked) {}
 
     /// The traffic, with its senders, that was spooled, sent to a fallback or kept waiting in the last
     /// measuring step.

@@ -68,7 +68,7 @@ public final class TrafficVerdict {
         findings.addAll(outages.keySet());
         orphans.stream()
                 .filter(spool -> spool.messages() > 0)
-                .map(BacklogFindings::ofOrphan)
+                .map(spool -> BacklogFindings.ofOrphan(spool, settings))
                 .forEach(findings::add);
         clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));
         for (var cluster : clusters) {

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.exchange.StageResult.Passed;
 import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.exchange.UncheckedTokens;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
@@ -128,6 +129,14 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     public static @Nullable RoutedExchange routeSpooled(
             ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
         return RouteStage.route(snapshot, policy, source, source, name) instanceof Passed(var routed) ? routed : null;
+    }
+
+    /// Returns the cluster that the present route of spooled messages names, if that cluster does not exist.
+    public static @Nullable ClusterName missingClusterOfSpooled(
+            ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
+        return RouteStage.route(snapshot, policy, source, source, name) instanceof Rejected<?> rejected
+                ? rejected.unavailable()
+                : null;
     }
 
     @Override

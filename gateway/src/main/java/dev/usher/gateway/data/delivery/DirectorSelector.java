@@ -66,6 +66,11 @@ public interface DirectorSelector extends CountedRoute {
                         !other.equals(endpoint) && !other.judge().status().silent());
     }
 
+    /// Whether the cluster has been deleted, so that no Director can be expected.
+    default boolean isClusterGone() {
+        return false;
+    }
+
     HealthSettings healthSettings();
 
     /// Returns the cause code that says why no Director can be picked.

@@ -38,6 +38,18 @@ public interface Overflow {
         }
     }
 
+    /// Lets messages wait in memory for as long as a Director can still come. They are dropped after `timeout` only if
+    /// their listener ends or their cluster has been deleted.
+    record Keep(Duration timeout) implements Overflow {
+        @Override
+        public void expire(Backlog backlog) {
+            if (backlog.blockedNanos() >= timeout.toNanos()
+                    && (backlog.isClosing() || backlog.directors().isClusterGone())) {
+                backlog.giveUpAfter(timeout);
+            }
+        }
+    }
+
     /// Whether messages are kept on disk for as long as an outage lasts.
     default boolean isDurable() {
         return false;

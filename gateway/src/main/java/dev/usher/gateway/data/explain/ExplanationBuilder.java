@@ -190,10 +190,11 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
     private String director() {
         var choice = record.choice();
         if (choice == null) {
-            // The detail of an OTLP export says how it was split.
+            // The detail of an OTLP export says how it was split, and that of hypothetical messages why they wait.
             return Stream.of(
                             record.entry().director(),
-                            record.isHttp() && record.entry().cause() == null
+                            (record.isHttp() || kind == Kind.HYPOTHETICAL)
+                                            && record.entry().cause() == null
                                     ? record.entry().detail()
                                     : null)
                     .filter(Objects::nonNull)

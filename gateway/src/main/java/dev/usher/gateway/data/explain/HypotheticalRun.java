@@ -270,6 +270,11 @@ final class HypotheticalRun {
     private @Nullable RejectionCause chooseDirector(AuthenticatedExchange exchange, RoutableRequest request) {
         var cluster =
                 Objects.requireNonNull(state.clusters.cluster(exchange.routed().cluster()));
+        if (!exchange.routed().cluster().enabled()) {
+            detail = "the cluster " + exchange.routed().cluster().name() + " is disabled, so messages wait in "
+                    + (listener.spool == null ? "memory" : "the spool") + " until it is enabled";
+            return null;
+        }
         var service = state.clusters.service(exchange.routed());
         if (service == null) {
             return refuse(

@@ -17,6 +17,7 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.ListenerMeters;
@@ -35,8 +36,10 @@ import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -341,6 +344,21 @@ public final class ListenerContext {
     /// The cluster to which a target of the spool leads at present; null if the target leads nowhere.
     public @Nullable ClusterName clusterOfSpooled(String target) {
         return RouteQueue.clusterOf(policy(), target);
+    }
+
+    /// Returns what holds up the spool's queues whose target is gone, by the cluster for which each queue is counted.
+    public Map<Optional<ClusterName>, BlockedReplay> blockedReplays() {
+        if (spool == null) {
+            return Map.of();
+        }
+        var found = new HashMap<Optional<ClusterName>, BlockedReplay>();
+        for (var queue : spool.queues()) {
+            var blocked = queue.blocked;
+            if (blocked != null) {
+                found.putIfAbsent(Optional.ofNullable(clusterOfSpooled(queue.id.target())), blocked);
+            }
+        }
+        return found;
     }
 
     /// Counts and logs a connection that the gateway closed, except during a request, and shows it to the taps.

@@ -46,7 +46,7 @@ public record DecisionRecord(
         }
         return switch (cause) {
             case RATE_LIMITED, OVER_FAIR_SHARE -> Stage.RATE_LIMIT;
-            case NO_HEALTHY_DIRECTOR, NOT_READY -> Stage.DIRECTOR;
+            case NO_HEALTHY_DIRECTOR, NOT_READY, CLUSTER_DISABLED -> Stage.DIRECTOR;
             default -> Stage.RELAY;
         };
     }

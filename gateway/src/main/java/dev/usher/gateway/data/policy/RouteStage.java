@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the cluster and service for a request in the listener's routes. The first route that matches
 /// decides, even if its cluster is disabled or missing; those causes become a 503, so that Agents retry.
-/// *Stateless.*
+/// Devices cannot retry, so their messages are routed to a disabled cluster too, and wait for it. *Stateless.*
 public final class RouteStage {
 
     private static final StageResult<RoutedExchange> NO_ROUTE = new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
@@ -109,7 +109,7 @@ public final class RouteStage {
         if (cluster == null) {
             return unavailable(route, snapshot.complete() ? RejectionCause.UNKNOWN_CLUSTER : RejectionCause.NOT_READY);
         }
-        if (!cluster.enabled()) {
+        if (!cluster.enabled() && !listener.keepsMessages()) {
             return unavailable(route, RejectionCause.CLUSTER_DISABLED);
         }
         // Some Directors store a body whatever its method, so a waiver for preflights would let anybody write.

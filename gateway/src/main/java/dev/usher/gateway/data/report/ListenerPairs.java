@@ -7,6 +7,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.ListenerLastMinute.Step;
@@ -44,6 +45,7 @@ final class ListenerPairs {
     private final Map<Optional<ClusterName>, PairRecorder> pairs = new LinkedHashMap<>();
 
     private final Set<ClusterName> haveDelivered = new HashSet<>();
+    private final Set<ClusterName> disabled = new HashSet<>();
     private final Map<ClusterName, ServiceName> missingServices = new HashMap<>();
 
     /// For each cluster, a service that a route needs and the cluster lacked at any time in the current step,
@@ -64,8 +66,12 @@ final class ListenerPairs {
         clusters = routes.stream().map(RoutingRule::cluster).distinct().toList();
         haveDelivered.retainAll(Set.copyOf(clusters));
         missingServices.clear();
+        disabled.clear();
         for (var route : routes) {
             var cluster = snapshot.cluster(route.cluster());
+            if (cluster != null && !cluster.enabled()) {
+                disabled.add(cluster.name());
+            }
             if (cluster != null && route.target().lacksServiceAmong(servicesOf(cluster))) {
                 missingServices.putIfAbsent(route.cluster(), route.service());
             }
@@ -186,11 +192,23 @@ final class ListenerPairs {
     /// in the spool, and likewise of the traffic without a route.
     ///
     /// @param ofListener the steps of the whole listener, as many as each pair has
-    List<PairFigures> figures(List<Step> ofListener, @Nullable SpoolBacklog spool) {
+    /// @param blocked what holds up queues of the spool, by the cluster for which they are counted
+    List<PairFigures> figures(
+            List<Step> ofListener, @Nullable SpoolBacklog spool, Map<Optional<ClusterName>, BlockedReplay> blocked) {
         var figures = new ArrayList<PairFigures>();
         pairs.forEach((key, recorder) -> {
             var cluster = key.orElse(null);
-            var pair = new PairFigures.Pair(listener, unit, cluster, clusters.size() > 1, missingServices.get(cluster));
+            // The only cluster of a listener has the whole spool.
+            var ownBlocked =
+                    clusters.size() == 1 ? blocked.values().stream().findFirst().orElse(null) : blocked.get(key);
+            var pair = new PairFigures.Pair(
+                    listener,
+                    unit,
+                    cluster,
+                    clusters.size() > 1,
+                    missingServices.get(cluster),
+                    disabled.contains(cluster),
+                    ownBlocked);
             figures.add(new PairFigures(
                     pair,
                     cluster == null ? hasDelivered : haveDelivered.contains(cluster),

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.HistorySpan;
@@ -26,9 +27,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,8 @@ final class ListenerRecorder {
     /// configuration, because a reload can replace the listener's context.
     private Function<String, @Nullable ClusterName> clusterOfSpooled = _ -> null;
 
+    private Supplier<Map<Optional<ClusterName>, BlockedReplay>> blockedReplays = Map::of;
+
     /// How many of the last steps have counted nothing, and ended with nothing in memory or in the spool.
     private long idleSteps;
 
@@ -60,6 +65,7 @@ final class ListenerRecorder {
 
     void configure(ListenerContext listener, List<RoutingRule> routes, ConfigurationSnapshot snapshot) {
         clusterOfSpooled = listener::clusterOfSpooled;
+        blockedReplays = listener::blockedReplays;
         pairs.configure(listener.unit(), routes, snapshot);
         links.configure(routes);
         servesDevices = !(listener.settings().protocol() instanceof HttpListenerSettings);
@@ -97,7 +103,7 @@ final class ListenerRecorder {
         }
         meters.counts.senders.endStep(epochMillis);
         var minute = List.copyOf(steps);
-        var ofPairs = pairs.figures(minute, spool);
+        var ofPairs = pairs.figures(minute, spool, blockedReplays.get());
         if (!isIdle()) {
             links.endStep(seconds, ofPairs, meters.copyStatuses());
         }

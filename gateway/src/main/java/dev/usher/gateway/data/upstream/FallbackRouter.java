@@ -54,7 +54,7 @@ public final class FallbackRouter {
         var routed = exchange.routed();
         var fallback = routed.target().fallback();
         var cluster = fallback == null ? null : clusters.enabledCluster(fallback.cluster());
-        if (fallback == null || cluster == null) {
+        if (fallback == null || cluster == null || !routed.cluster().enabled()) {
             return exchange;
         }
         boolean used = bound == null

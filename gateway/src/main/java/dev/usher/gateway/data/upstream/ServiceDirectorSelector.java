@@ -170,6 +170,11 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     @Override
+    public boolean isClusterGone() {
+        return cluster() == null;
+    }
+
+    @Override
     public HealthSettings healthSettings() {
         var cluster = cluster();
         return (cluster == null ? exchange.routed().cluster() : cluster.cluster()).health();
@@ -209,6 +214,10 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     private @Nullable ServicePools service() {
         var service = clusters.service(exchange.routed());
-        return mayUseDirectors.test(clusters.appliedSnapshot()) ? service : null;
+        return service != null
+                        && service.rotation().cluster().cluster().enabled()
+                        && mayUseDirectors.test(clusters.appliedSnapshot())
+                ? service
+                : null;
     }
 }

@@ -235,7 +235,7 @@ class LockoutPreviewIT {
     void diffCoversDenyADisabledClusterAndADeviceThatLosesItsRoute() throws IOException {
         assertThat(diff("clusters: [{name: stored, access: {deny: [127.2.0.9]}}]"))
                 .contains("refuse 1 sender", "switch-1");
-        assertThat(diff("clusters: [{name: stored, enabled: false}]")).contains("refuse 2 senders", "cluster_disabled");
+        assertThat(diff("clusters: [{name: stored, enabled: false}]")).contains("refuse 1 sender", "cluster_disabled");
         assertThat(diff("devices: [{name: switch-1, address: 127.2.0.10}]")).contains("refuse 1 sender", "no_route");
     }
 

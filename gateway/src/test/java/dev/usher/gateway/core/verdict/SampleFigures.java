@@ -157,7 +157,7 @@ public final class SampleFigures {
     public ListenerLastMinute build(ListenerName listener) {
         var minute = steps.subList(Math.max(0, steps.size() - ListenerLastMinute.STEPS), steps.size());
         var pair = new PairFigures(
-                new PairFigures.Pair(listener, TrafficUnit.MESSAGES, CLUSTER, false, null),
+                new PairFigures.Pair(listener, TrafficUnit.MESSAGES, CLUSTER, false, null, false, null),
                 ListenerLastMinute.flowOf(steps).delivered().count() > 0,
                 minute,
                 spool,

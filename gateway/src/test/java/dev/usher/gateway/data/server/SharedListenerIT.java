@@ -76,6 +76,8 @@ class SharedListenerIT {
             assertThat(finding.words().cause()).contains("the cluster branch is disabled");
             assertThat(finding.subject().sender()).isEqualTo(BRANCH_SENDER);
             assertOnlyBranchIsMarked(gateway);
+            replaceBranch(gateway, "in", protocol);
+            awaitDelivery(gateway);
         }
     }
 

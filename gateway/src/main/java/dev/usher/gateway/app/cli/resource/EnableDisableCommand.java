@@ -38,7 +38,8 @@ public abstract sealed class EnableDisableCommand extends ApiCommand {
 
     @Command(
             name = "disable",
-            description = "Disables a cluster with all its Directors, or a standalone or pool Director.")
+            description = "Disables a cluster with all its Directors, or a standalone or pool Director. Agents of a"
+                    + " disabled cluster get 503, and the messages of its Devices wait in the spool.")
     public static final class Disable extends EnableDisableCommand {}
 
     @Override

@@ -42,6 +42,14 @@ public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListen
         return false;
     }
 
+    /// Whether the gateway keeps this listener's traffic while no Director takes it, in the spool or in memory. It
+    /// does so for syslog messages, and for datagrams that await no reply.
+    default boolean keepsMessages() {
+        return this instanceof UdpListenerSettings udp
+                ? udp.session() != UdpListenerSettings.SessionMode.REQUEST_REPLY
+                : syslog() != null;
+    }
+
     /// Returns the protocol by which Directors get the listener's traffic. It is `TCP` also for a listener that
     /// relays HTTP requests or plain bytes.
     default DirectorProtocol directorProtocol() {

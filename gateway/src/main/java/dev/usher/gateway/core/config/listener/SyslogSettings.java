@@ -12,6 +12,7 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// How a listener finds syslog messages, sends them by TCP or OTLP, and how long it keeps them.
@@ -94,7 +95,8 @@ public record SyslogSettings(
         OFF
     }
 
-    record Messages(int messageBytesMax, int queueBytes, Duration queueTimeout, Confirmations confirmations) {
+    record Messages(
+            int messageBytesMax, int queueBytes, @Nullable Duration queueTimeout, Confirmations confirmations) {
         static final Section<Messages> KEYS = Section.of(
                 Messages.class,
                 intSize("max_size", "64KiB", "480B", "1MiB")
@@ -104,10 +106,11 @@ public record SyslogSettings(
                 intSize("queue_size", "4MiB", "1KiB", "1GiB")
                         .in("queueBytes")
                         .doc("How much may wait for a Director before the Device is no longer read."),
-                duration("queue_timeout", "5m", "100ms", "1d")
-                        .doc("If no Director takes a message for this long and the queue is full, the Device's"
-                                + " connection is closed. The queue of a closed connection is lost after this"
-                                + " time."),
+                duration("queue_timeout", "100ms", "1d")
+                        .defaultNote("no limit")
+                        .doc("With `spool: off`, if no Director takes a message for this long and the queue is full,"
+                                + " the Device's connection is closed. The queue of a closed connection is lost after"
+                                + " this time. Without this key, copies wait for 5m."),
                 flat("confirmations", Confirmations.KEYS));
     }
 
@@ -159,8 +162,15 @@ public record SyslogSettings(
         return messages.queueBytes;
     }
 
+    /// Whether the operator has limited how long messages wait in memory.
+    public boolean hasQueueTimeout() {
+        return messages.queueTimeout != null;
+    }
+
+    /// Returns the operator's limit for how long messages wait in memory. Without one, it returns the limit for those
+    /// that cannot wait for ever, such as copies.
     public Duration queueTimeout() {
-        return messages.queueTimeout;
+        return Objects.requireNonNullElse(messages.queueTimeout, Duration.ofMinutes(5));
     }
 
     public int windowBytes() {

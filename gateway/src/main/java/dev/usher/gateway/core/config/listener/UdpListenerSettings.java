@@ -97,7 +97,7 @@ public record UdpListenerSettings(
                 flat("rates", DeviceRates.UDP));
     }
 
-    record Timeouts(Duration idle, Duration reply, Duration queue) {
+    record Timeouts(Duration idle, Duration reply, @Nullable Duration queue) {
         static final Section<Timeouts> KEYS = Section.of(
                 Timeouts.class,
                 duration("idle", "100ms", "1d")
@@ -105,7 +105,10 @@ public record UdpListenerSettings(
                         .doc("A session ends after this time without a datagram."),
                 duration("reply", "5s", "100ms", "1d")
                         .doc("With request_reply, how long a drain or a shutdown waits for a reply."),
-                duration("queue", "10s", "100ms", "1d").doc("How long datagrams wait while no Director takes them."));
+                duration("queue", "100ms", "1d")
+                        .defaultNote("no limit")
+                        .doc("How long datagrams wait in memory while no Director takes them, if the listener has no"
+                                + " spool. Without this key, copies and the datagrams of request_reply wait for 10s."));
 
         /// Returns the default idle timeout of a session: a minute, or an hour for flows. An exporter's
         /// templates end with its session, and it may not repeat them for half an hour.
@@ -155,8 +158,16 @@ public record UdpListenerSettings(
         return limits.queueSize;
     }
 
+    /// Whether datagrams wait in memory only for the [#queueTimeout], because the operator has set it or because
+    /// their senders await a reply.
+    public boolean hasQueueTimeout() {
+        return timeouts.queue != null || session == SessionMode.REQUEST_REPLY;
+    }
+
+    /// Returns the operator's limit for how long datagrams wait in memory. Without one, it returns the limit for those
+    /// that cannot wait for ever, such as copies.
     public Duration queueTimeout() {
-        return timeouts.queue;
+        return Objects.requireNonNullElse(timeouts.queue, Duration.ofSeconds(10));
     }
 
     @Override

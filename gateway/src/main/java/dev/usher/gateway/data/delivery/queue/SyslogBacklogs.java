@@ -173,7 +173,7 @@ public final class SyslogBacklogs {
     public void measure(BacklogGauge gauge) {
         for (var backlog : all) {
             if (backlog.hasWaiting()) {
-                double usedTime = backlog.isFinishing() && !backlog.overflow.isDurable()
+                double usedTime = settings.hasQueueTimeout() && backlog.isFinishing() && !backlog.overflow.isDurable()
                         ? (double) backlog.blockedNanos()
                                 / settings.queueTimeout().toNanos()
                         : 0;

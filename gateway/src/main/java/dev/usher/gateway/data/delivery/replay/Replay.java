@@ -7,6 +7,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolChunk;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
@@ -258,6 +259,13 @@ public abstract class Replay {
     /// Whether a listener that ends gains nothing by waiting for this replay.
     protected boolean isStuck() {
         return reader.isBlocked();
+    }
+
+    /// Returns the origin of messages that have no route or no Director, and so hold up this replay; null if there
+    /// are none.
+    @Nullable
+    SpoolOrigin blockedOrigin() {
+        return reader.blockedOrigin();
     }
 
     final boolean freesNoRoom() {

@@ -1,13 +1,16 @@
 package dev.usher.gateway.data.delivery.replay;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a [Replay] for each queue of a spool that has messages, unless another event loop does. When the listener
 /// or the gateway ends, it finishes what was read, and leaves the rest to their successor. *Confined to one event
@@ -23,6 +26,12 @@ public final class Replays {
         Replay newReplay(SpoolQueue queue, Executor eventLoop);
 
         void onInternalError(Throwable error);
+
+        /// Returns why no Director takes the messages of `origin` in `queue`; null if they simply wait for the
+        /// queue's own cluster.
+        default @Nullable BlockedReplay explain(SpoolQueue queue, SpoolOrigin origin) {
+            return null;
+        }
     }
 
     public Replays(Spool spool, Environment environment) {
@@ -76,6 +85,8 @@ public final class Replays {
             checkRetry(replay, queue);
         } else {
             replay.check();
+            var origin = replay.blockedOrigin();
+            queue.blocked = origin == null ? null : environment.explain(queue, origin);
         }
     }
 
@@ -113,6 +124,7 @@ public final class Replays {
         var ended = running.remove(queue);
         if (ended != null) {
             ended.close();
+            queue.blocked = null;
             spool.aside.endRetry(queue, false);
             queue.replayPermit.release();
         }

@@ -87,9 +87,15 @@ public final class SpoolReader {
     /// Whether the next batch has no route, or no Director that could take it now. False until a batch was read
     /// since the last rewind.
     public boolean isBlocked() {
+        return blockedOrigin() != null;
+    }
+
+    /// Returns the origin of the next batch if the reader [is blocked][#isBlocked], and otherwise null.
+    @Nullable
+    SpoolOrigin blockedOrigin() {
         var origin = batches.isEmpty() ? head : batches.getFirst().origin();
         var directors = origin == null ? null : route(origin);
-        return origin != null && (directors == null || !receipt.hasDirector(directors));
+        return directors == null || !receipt.hasDirector(directors) ? origin : null;
     }
 
     /// Returns the next batch without removing it; null if no batch is in memory.

@@ -289,6 +289,21 @@ public final class SyslogReplay extends Replay {
     }
 
     @Override
+    @Nullable
+    SpoolOrigin blockedOrigin() {
+        var next = super.blockedOrigin();
+        return next != null
+                ? next
+                : senders.stream()
+                        .filter(each -> each.backlog.hasWaiting()
+                                && each.backlog.endpoint() == null
+                                && !transport.hasDirector(each.source.directors))
+                        .map(each -> each.origin)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    @Override
     long lastMove() {
         return moves.lastMove();
     }

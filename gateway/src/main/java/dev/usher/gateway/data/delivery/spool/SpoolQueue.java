@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.BlockedReplay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,6 +45,9 @@ public final class SpoolQueue {
     /// Whether replaying is suspended. While it is, the queue's replay ends and gives up the permit, and no other
     /// begins.
     public volatile boolean replaySuspended;
+
+    /// Why the running replay cannot send messages whose target is gone; null if nothing of that kind holds it up.
+    public volatile @Nullable BlockedReplay blocked;
 
     /// Whether the pass through this shared queue has come to its end. Moves to the queue then wait, so that it
     /// becomes empty.

@@ -137,13 +137,13 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
     }
 
     private void onHeldUp() {
-        if (!overflow.isDurable()) {
-            flow = outlet.endpoint() == null ? Flow.PACED : flow;
-        } else if (outlet.isUnroutable()) {
-            // No Director can ever be reached for these datagrams, so they would hold up the spool for
-            // ever.
+        if (outlet.isUnroutable()) {
+            // No Director can ever be reached for these datagrams, so they would wait for ever.
             giveUp();
             return;
+        }
+        if (outlet.endpoint() == null && !shared.policy.replays && !overflow.canProtect(this)) {
+            flow = Flow.PACED;
         }
         overflow.onHeldUp(this);
     }

@@ -44,7 +44,7 @@ public final class DatagramPolicy {
     }
 
     /// Returns the policy for a listener's own datagrams. With a spool they are spooled, and sent ones are kept for
-    /// a while to be sent again. Without a spool they are dropped after the queue timeout.
+    /// a while to be sent again. Without a spool they wait in memory, until the queue timeout if there is one.
     ///
     /// @param spool the listener's spool; null if it has none
     public static DatagramPolicy ofListener(
@@ -55,7 +55,9 @@ public final class DatagramPolicy {
             SentDatagramBudget inDoubt) {
         var timeout = settings.queueTimeout();
         if (spool == null) {
-            return dropping(DatagramHeapBudget.WAITING, pace, new Overflow.Drop(timeout, timeout));
+            var overflow =
+                    settings.hasQueueTimeout() ? new Overflow.Drop(timeout, timeout) : new Overflow.Keep(timeout);
+            return inMemory(DatagramHeapBudget.WAITING, pace, overflow);
         }
         return new DatagramPolicy(
                 false,
@@ -68,10 +70,10 @@ public final class DatagramPolicy {
     /// Returns the policy for copies of a listener's datagrams. They are dropped after the queue timeout, and at
     /// once while all their Directors are down.
     public static DatagramPolicy ofCopy(UdpListenerSettings settings, BacklogPace pace) {
-        return dropping(DatagramHeapBudget.COPIES, pace, new Overflow.Drop(settings.queueTimeout(), Duration.ZERO));
+        return inMemory(DatagramHeapBudget.COPIES, pace, new Overflow.Drop(settings.queueTimeout(), Duration.ZERO));
     }
 
-    private static DatagramPolicy dropping(DatagramHeapBudget heap, BacklogPace pace, Overflow overflow) {
+    private static DatagramPolicy inMemory(DatagramHeapBudget heap, BacklogPace pace, Overflow overflow) {
         return new DatagramPolicy(false, heap, pace, _ -> overflow, (_, _) -> UnreadCopies.NONE);
     }
 }

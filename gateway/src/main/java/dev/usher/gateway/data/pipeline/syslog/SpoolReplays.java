@@ -1,10 +1,12 @@
 package dev.usher.gateway.data.pipeline.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.data.delivery.replay.Replay;
 import dev.usher.gateway.data.delivery.replay.Replays;
 import dev.usher.gateway.data.delivery.replay.SpoolReader;
 import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -72,6 +74,11 @@ public final class SpoolReplays implements RelayGroup, Replays.Environment {
                 eventLoop,
                 SyslogUpstream.receiptOf(listener.settings().protocol()),
                 router::route));
+    }
+
+    @Override
+    public @Nullable BlockedReplay explain(SpoolQueue queue, SpoolOrigin origin) {
+        return new SpoolRouter(listener, state, queue.id.target()).explain(origin);
     }
 
     @Override

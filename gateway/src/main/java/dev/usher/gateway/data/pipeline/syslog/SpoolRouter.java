@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.data.access.Authoriser;
 import dev.usher.gateway.data.delivery.RouteQueue;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -31,7 +32,7 @@ public final class SpoolRouter {
     }
 
     /// Returns the selector of Directors for spooled messages from `origin`; null while they have no route, or
-    /// its cluster is missing or disabled.
+    /// its cluster is missing.
     @Nullable
     ServiceDirectorSelector route(SpoolOrigin origin) {
         var snapshot = state.clusters.currentSnapshot();
@@ -44,40 +45,92 @@ public final class SpoolRouter {
                 : selectors.of(state.fallbacks.apply(new AuthenticatedExchange(routed, null), null));
     }
 
-    /// Returns the route for the spooled messages of `source` in `queue`, or null if they cannot be sent now.
-    /// They stay with the target of their queue while any route leads there. Otherwise they follow the present
-    /// route of their source, unless a token could have chosen their cluster.
+    /// Returns why no Director takes the spooled messages from `origin`. Returns null if they simply wait for the
+    /// cluster of their queue, or the gateway does not know all clusters yet.
+    @Nullable
+    BlockedReplay explain(SpoolOrigin origin) {
+        var snapshot = state.clusters.currentSnapshot();
+        var policy = listener.policy(snapshot);
+        if (policy == null || !snapshot.complete()) {
+            return null;
+        }
+        var device = origin.source();
+        var name = new ServerName(origin.serverName());
+        var own = RouteQueue.clusterOf(policy, queue);
+        var routed = route(queue, snapshot, policy, device, name);
+        if (routed == null) {
+            var missing = mayBeOfToken(queue, policy)
+                    ? own
+                    : Authoriser.missingClusterOfSpooled(snapshot, policy, device, name);
+            return missing == null
+                    ? new BlockedReplay.NoRoute(device)
+                    : new BlockedReplay.ClusterMissing(device, missing);
+        }
+        var cluster = routed.cluster();
+        if (cluster.name().equals(own)) {
+            return null;
+        }
+        if (!cluster.enabled()) {
+            return new BlockedReplay.ClusterDisabled(device, cluster.name());
+        }
+        return hasService(routed)
+                ? new BlockedReplay.NoDirector(device, cluster.name())
+                : new BlockedReplay.ServiceMissing(device, cluster.name(), routed.service());
+    }
+
+    /// Returns the route for the spooled messages of `source` in `queue`, or null if they have none. They stay with
+    /// the target of their queue while it exists and a route leads there. Otherwise they follow the present route
+    /// of their source, unless a token could have chosen their cluster.
     public static @Nullable RoutedExchange route(
             String queue, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
         var current = Authoriser.routeSpooled(snapshot, policy, source, name);
         if (current != null && RouteQueue.name(policy, current.route()).equals(queue)) {
             return current;
         }
+        int route = routeOfQueue(queue, policy);
+        var own = route < 0 ? null : at(route, snapshot, policy, source);
+        if (own != null && hasService(own)) {
+            return own;
+        }
+        // The token is not spooled, so nothing says that another cluster may have its messages. A cluster that is
+        // not known may be in a store that has not been read yet.
+        boolean mayExist = own == null
+                && (route >= 0
+                        ? !snapshot.complete()
+                        : RouteQueue.clusterOf(queue) != null && policy.table().lacksClusters());
+        return mayBeOfToken(queue, policy) || mayExist || current == null ? own : current;
+    }
+
+    /// Returns the index of a route to the target of `queue`, or else of a route with `cluster_of` to its cluster;
+    /// -1 if there is neither.
+    private static int routeOfQueue(String queue, ListenerPolicy policy) {
         for (int i = 0; i < policy.routes().size(); i++) {
             if (RouteQueue.name(policy, i).equals(queue)) {
-                return at(i, snapshot, policy, source);
+                return i;
             }
         }
         var owner = RouteQueue.clusterOf(queue);
-        if (owner == null) {
-            return current;
-        }
         for (int i = 0; i < policy.routes().size(); i++) {
             var rule = policy.routes().get(i);
             if (rule.clusterOf() != null && rule.cluster().value().equals(owner)) {
-                return at(i, snapshot, policy, source);
+                return i;
             }
         }
-        // The token is not spooled, so nothing says that another cluster may have its messages.
-        return policy.table().tokenOwners() != null || policy.table().lacksClusters() ? null : current;
+        return -1;
+    }
+
+    private static boolean mayBeOfToken(String queue, ListenerPolicy policy) {
+        return RouteQueue.clusterOf(queue) != null && policy.table().tokenOwners() != null;
+    }
+
+    private static boolean hasService(RoutedExchange routed) {
+        return !routed.target().lacksServiceAmong(routed.cluster().serviceNames());
     }
 
     private static @Nullable RoutedExchange at(
             int route, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source) {
         var rule = policy.routes().get(route);
         var cluster = snapshot.cluster(rule.cluster());
-        return cluster == null || !cluster.enabled()
-                ? null
-                : new RoutedExchange(source, policy, source, cluster, rule.service(), route);
+        return cluster == null ? null : new RoutedExchange(source, policy, source, cluster, rule.service(), route);
     }
 }

@@ -68,8 +68,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause.CONNECTION_LIMIT,
             RejectionCause.SOURCE_LIMIT,
             RejectionCause.NO_ROUTE,
-            RejectionCause.UNKNOWN_CLUSTER,
-            RejectionCause.CLUSTER_DISABLED);
+            RejectionCause.UNKNOWN_CLUSTER);
 
     private final ListenerContext listener;
     private final Authoriser authoriser;
@@ -288,8 +287,11 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause cause,
             @Nullable String detail) {
         if (listener.recordsExchanges()) {
+            boolean refused = REFUSALS.contains(cause)
+                    || cause == RejectionCause.CLUSTER_DISABLED
+                            && !listener.settings().protocol().keepsMessages();
             var record = listener.newRecord(source, source, "UDP")
-                    .routed(routed, !REFUSALS.contains(cause), null)
+                    .routed(routed, !refused, null)
                     .director(director, null, 0)
                     .build(cause, detail);
             listener.tap(record, null);
@@ -334,7 +336,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
-        // A connection can fail and be opened again for ever. Datagrams for UDP expire by themselves.
+        // A connection can fail and be opened again for ever. Datagrams for UDP expire at a listener that ends.
         if (listener.isPastDeadline(nowNanos) && listener.settings().protocol().syslog() != null) {
             relay.cutAll(RejectionCause.LISTENER_CHANGED);
         }

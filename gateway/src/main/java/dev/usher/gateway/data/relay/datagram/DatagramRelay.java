@@ -226,10 +226,23 @@ public final class DatagramRelay {
             if (session.forwarder != null && checks.isDue(session)) {
                 session.forwarder.check(selectable);
             }
-            if (session.idleNanos() >= idleNanos && !session.isBusy()) {
+            if (session.idleNanos() < idleNanos) {
+                continue;
+            }
+            if (!session.isBusy()) {
                 sessions.end(session, null);
+            } else if (selectable.isEmpty() && keepsOthersOut(session)) {
+                sessions.end(session, RejectionCause.CONNECTION_LIMIT);
             }
         }
+    }
+
+    /// Whether a session's place is needed for new senders, which this listener cannot relay without a session. Idle
+    /// sessions whose datagrams wait for a cluster that stays down would otherwise lock out those of other clusters.
+    private boolean keepsOthersOut(DatagramSession session) {
+        return !context.settings.allowsSharedSockets()
+                && !context.backlogs.isClosing()
+                && context.callbacks.isNearlyFull(session.key.source());
     }
 
     private void rebalance() {

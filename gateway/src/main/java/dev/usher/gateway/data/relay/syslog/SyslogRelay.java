@@ -366,7 +366,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         }
         switch (input) {
             case OPEN -> {
-                if (undeliverable && device.isPaused() && !paced.isPausing() && spool == null) {
+                if (undeliverable && hasQueueTimeout() && device.isPaused() && !paced.isPausing()) {
                     askDeviceToClose(
                             callbacks.directors().noDirectorCause(), "the queue was full for messages.queue_timeout");
                 } else if (silentNanos >= idleTimeout.toNanos()) {
@@ -377,11 +377,26 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             case CLOSED -> {
                 var limit = settings.queueTimeout().plus(sentAway && spool == null ? idleTimeout : Duration.ZERO);
                 boolean overdue = nowNanos - lastProgressNanos >= limit.toNanos();
-                if (overdue && !backlogs.isSpoolFull() && !backlogs.isIdle()) {
+                // Once memory is nearly used up, the senders of other clusters would be refused.
+                boolean givesWay = undeliverable && callbacks.isMemoryExhausted();
+                if ((givesWay || overdue && mayEndOverdue()) && !backlogs.isIdle()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
         }
+    }
+
+    private boolean hasQueueTimeout() {
+        return spool == null && settings.hasQueueTimeout();
+    }
+
+    /// Whether the relay of a closed connection ends, now that its messages have waited long. It does if the spool
+    /// takes them. Otherwise that loses them, so they go on waiting, unless the operator has limited the wait or
+    /// their cluster has been deleted.
+    private boolean mayEndOverdue() {
+        return spool == null
+                ? settings.hasQueueTimeout() || callbacks.directors().isClusterGone()
+                : !backlogs.isSpoolFull();
     }
 
     /// Resets the half-closed connection when the Device has fallen silent or its time is over. A message that

@@ -78,7 +78,7 @@ function askToDisable({ name, directors }) {
     body: () => html`
       <p>
         Its ${count(directors.length, 'Director')} ${directors.length === 1 ? 'is' : 'are'} disabled too, and Agents are
-        told to try again later. New messages of Devices are refused and not spooled, so they never arrive.
+        told to try again later. Messages of Devices wait in the spool until you enable the cluster.
         Enabling the cluster restores the state of each Director.
       </p>
       ${preview()}

@@ -83,7 +83,7 @@ final class FieldExcuses {
         long from = attempt.from() - SLACK;
         long to = attempt.to() + SLACK;
         var ofAnySender = revocation(message, from, to)
-                .or(() -> disabling(from, to))
+                .or(() -> message.way().isSyslog() ? Optional.empty() : disabling(from, to))
                 .or(() -> floodOfOwnTenant(message, attempt))
                 .or(() -> attempt.status() == Attempt.BROKEN ? brokenConnection(attempt) : Optional.empty());
         if (ofAnySender.isPresent() || message.way().isSyslog()) {
@@ -187,7 +187,7 @@ final class FieldExcuses {
                 .findFirst();
     }
 
-    /// "While you have disabled a cluster, the gateway refuses new messages for it, and does not spool them."
+    /// "While you have disabled a cluster, its Agents get 503".
     private Optional<FieldEvent> disabling(long from, long to) {
         return history.during(from, to, NEIGHBOUR_DISABLED).findFirst();
     }
@@ -199,7 +199,7 @@ final class FieldExcuses {
                 .findFirst();
     }
 
-    /// The refusals of a disabled cluster, which a Device does not notice, and the losses of "WebSocket and other TCP",
+    /// The losses of "WebSocket and other TCP", also when their cluster is disabled,
     /// and of "Killed gateway" under "Losses that no counter shows".
     Optional<FieldEvent> ofUncountedLoss(FieldMessage message) {
         long sent = message.sentAt();
@@ -210,7 +210,7 @@ final class FieldExcuses {
                         killsOfHolder().filter(kill -> sent <= moved(kill) + SLACK && wasNotSafe(message, kill)),
                         history.all(ADDRESS_MOVE).filter(move -> wasOnItsWay(message, move)))
                 .findFirst()
-                .or(() -> disabling(sent - SLACK, sent + SLACK));
+                .or(() -> message.way() == Way.WEBSOCKET ? disabling(sent - SLACK, sent + SLACK) : Optional.empty());
         if (byGateway.isPresent() || message.way() != Way.WEBSOCKET) {
             return byGateway;
         }
