@@ -24,7 +24,7 @@ groups:
             {{- with .code }} ({{ . }}){{ end }}{{ end }}{{ end }}.
           runbook_url: docs/operate/runbooks.md#ushernotdelivering
 
-      # Of any severity, so also cut messages, rejected spans and lost copies.
+      # Of any severity, so also cut messages, rejected records and lost copies.
       - alert: UsherListenerLosing
         expr: count by (listener) (max_over_time(usher_findings{state="losing"}[2m]))
         for: 4m

@@ -91,7 +91,7 @@ metrics:
   usher_requests_total: The number of HTTP requests that have ended, by the class of their status; `none` means that no status was sent.
   usher_trace_spans_total: "The number of spans in trace exports that were split by `hash_on: trace_id`. `delivered`: a Director has taken them. `rejected`: a Director has refused them for good, so they are lost. `undelivered`: the sender was asked to repeat them, or has left."
   usher_otlp_resources_total: "The number of resources in exports that were routed by `hash_on: resource`. `delivered`: a Director has taken their part. `rejected`: a Director has refused their part for good, so they are lost. `undelivered`: the sender was asked to repeat them, or has left."
-  usher_otlp_records_rejected_total: "The number of spans, log records and data points that Directors of a cluster with `hash_on: resource` have refused for good, with a whole part or by a partial success."
+  usher_otlp_records_rejected_total: "The number of spans, log records and data points of Agents' exports that Directors have refused for good, by a partial success or with a whole part of a split export."
   usher_otlp_parts_possibly_duplicated_total: "The number of times that the gateway or a sender had to send a part of an export again although a Director may have it, with `hash_on: resource`. Delta metrics in such a part can count twice."
   usher_otlp_exports_not_split_total: The number of exports whose resources the gateway could not read, and that one Director took whole.
   usher_trace_exports_not_split_total: The number of trace exports that the gateway could not read, and that one Director took whole.

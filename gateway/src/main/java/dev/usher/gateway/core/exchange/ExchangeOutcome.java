@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Whether a sender tries again is taken from the OTLP specification.
 public enum ExchangeOutcome {
     ACCEPTED(Fate.DELIVERED, Fault.NONE),
-    /// The gateway has split an OTLP export and answered with success, but Directors have rejected some of its
-    /// records.
+    /// An OTLP export was answered with success, but Directors have rejected some or all of its records.
     PARTLY_REJECTED(Fate.LOST, Fault.UNCLEAR),
     REDIRECTED(Fate.REDIRECTED, Fault.UNCLEAR),
     /// The Director rejects the data as invalid: HTTP 400 or 422, or gRPC `INVALID_ARGUMENT`.

@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.exchange;
 
-/// What has become of one OTLP export for a cluster that splits exports.
-public sealed interface ExportCounts permits SpanCounts, ResourceCounts {
+/// What has become of one OTLP export that was to be split, or of which a Director has rejected records.
+public sealed interface ExportCounts permits SpanCounts, ResourceCounts, WholeExportCounts {
 
     /// Whether the export's final answer counts any of its records as refused for good by Directors.
     boolean hasRejections();

@@ -52,8 +52,8 @@ public record Finding(
         /// store does not work.
         STALE,
         /// The gateway or its configuration needs care. For example, a token or a certificate expires
-        /// soon, a reload was rejected or has locked senders out, sidecars share a key, or the gateway
-        /// is isolated.
+        /// soon, a reload was rejected or has locked senders out, sidecars share a key, exports are
+        /// not split, or the gateway is isolated.
         UPKEEP,
         /// A rate limit, or the fair shares of a full cluster, hold a sender back.
         SLOWED,

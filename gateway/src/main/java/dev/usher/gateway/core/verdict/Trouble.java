@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One reason for which traffic of a listener was not delivered. *Immutable.*
 ///
-/// @param lost true if the traffic was lost; false if it was refused
+/// @param lost true if the traffic was lost; false if it was refused, or delivered without being split
 /// @param code the code of a [RejectionCause], or one of the constants of this class
 /// @param cluster the cluster at which the trouble occurred; null if that is not known
 /// @param ofSenders the cluster whose senders were affected, which differs from `cluster` while a fallback
@@ -227,6 +227,16 @@ public record Trouble(
     /// Whether a Director broke off a request, or did not answer it in time.
     public boolean isUnanswered() {
         return code.equals(RejectionCause.DIRECTOR_RESET.code()) || code.equals(RejectionCause.DIRECTOR_TIMEOUT.code());
+    }
+
+    /// Whether the traffic was delivered whole, so that the trouble is neither a loss nor a refusal.
+    boolean isDelivered() {
+        return code.equals(NOT_SPLIT);
+    }
+
+    /// Whether Directors have rejected some records of OTLP exports that were answered with success.
+    boolean rejectsRecords() {
+        return code.equals(SPANS_REJECTED) || code.equals(RECORDS_REJECTED);
     }
 
     boolean setsAside() {

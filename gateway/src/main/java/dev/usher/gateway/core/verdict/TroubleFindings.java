@@ -41,7 +41,7 @@ record TroubleFindings(PairFigures pair, Advice advice) {
         return pair.steps().stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
-                .filter(each -> !pair.repeats(each))
+                .filter(each -> !pair.repeats(each) && !each.isDelivered())
                 .filter(each ->
                         matters(each) && (concernsSenders(each) || course(each).isSteady()))
                 .map(each ->
@@ -137,7 +137,6 @@ record TroubleFindings(PairFigures pair, Advice advice) {
                 : "%s %s a second (%s in the last minute)"
                         .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total));
         var sender = pair.repeats(trouble) ? course(trouble).blamedDevice() : minute.sender();
-        var tenant = minute.singledOutTenant();
         var director = isOfAllDirectors(trouble) ? null : minute.director();
         var subject = new Finding.Subject(
                 pair.listener(),
@@ -150,14 +149,26 @@ record TroubleFindings(PairFigures pair, Advice advice) {
                 severity(trouble, words.nature(), now, ended),
                 suspect.map(each -> each.namedIn(subject)).orElse(subject),
                 new Finding.Words(
-                        words.cause(pair, trouble.cluster(), ended)
-                                + (tenant == null ? "" : ", but only for the tenant " + tenant),
+                        words.cause(pair, trouble.cluster(), ended) + aboutTenant(trouble, minute),
                         effect,
                         nextStep(words, director, ended && !trouble.setsAside())),
                 rate,
                 trouble.unit(),
                 null,
                 new Finding.Circumstances(ended, null, minute.quote()));
+    }
+
+    /// Returns the end of a cause that names the only affected tenant, or an empty string. Rejected records name
+    /// their tenant even if no other tenant was served, because its Agents got a success and report no failure.
+    private static String aboutTenant(Trouble trouble, Occurrences minute) {
+        var tenant = minute.soleTenant();
+        if (tenant == null) {
+            return "";
+        }
+        if (tenant.othersServed()) {
+            return ", but only for the tenant " + tenant.name();
+        }
+        return trouble.rejectsRecords() ? ", sent by the tenant " + tenant.name() : "";
     }
 
     private TroubleWords words(Trouble trouble) {
@@ -196,6 +207,9 @@ record TroubleFindings(PairFigures pair, Advice advice) {
         if (trouble.lost()) {
             return Finding.State.LOSING;
         }
+        if (trouble.isDelivered()) {
+            return Finding.State.UPKEEP;
+        }
         if (trouble.setsAside()) {
             return Finding.State.SPOOLING;
         }
@@ -226,6 +240,10 @@ record TroubleFindings(PairFigures pair, Advice advice) {
             case Trouble.TRUNCATED, Trouble.MESSAGE_CUT -> List.of("cutting", "cut");
             case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");
             case Trouble.SPANS_REJECTED -> List.of("losing spans of", "lost spans of");
+            case Trouble.RECORDS_REJECTED ->
+                trouble.unit() == TrafficUnit.REQUESTS
+                        ? List.of("losing records of", "lost records of")
+                        : List.of("losing", "lost");
             case Trouble.NOT_SPLIT -> List.of("not splitting", "did not split");
             case Trouble.ABANDONED, Trouble.UPLOAD_CUT -> List.of("not answering", "did not answer");
             default -> trouble.lost() ? List.of("losing", "lost") : List.of("refusing", "refused");
@@ -241,6 +259,9 @@ record TroubleFindings(PairFigures pair, Advice advice) {
     }
 
     private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount, boolean ended) {
+        if (trouble.isDelivered()) {
+            return Finding.Severity.ACTIVE;
+        }
         if (pair.repeats(trouble) || trouble.setsAside()) {
             return ended ? Finding.Severity.ACTIVE : Finding.Severity.WARNING;
         }

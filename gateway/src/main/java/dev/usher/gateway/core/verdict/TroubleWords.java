@@ -236,7 +236,7 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         "Directors of %s {reject|rejected} a part of the spans",
                         "The access log names the Director and its answer. Senders do not repeat those spans.");
             case Trouble.RECORDS_REJECTED ->
-                new TroubleWords(Nature.FINAL, "Directors of %s {reject|rejected} a part of the messages", READ_LOGS);
+                new TroubleWords(Nature.FINAL, "Directors of %s {reject|rejected} a part of the records", READ_LOGS);
             case Trouble.NOT_SPLIT ->
                 new TroubleWords(
                         Nature.PARTIAL,

@@ -3,12 +3,13 @@ package dev.usher.gateway.data.count;
 import dev.usher.gateway.core.exchange.ExportCounts;
 import dev.usher.gateway.core.exchange.ResourceCounts;
 import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.exchange.WholeExportCounts;
 import dev.usher.gateway.core.status.MetricWriter;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts what becomes of the OTLP exports that one listener splits for one cluster. The metrics for splitting
-/// by trace, and those for splitting by resource, appear with the first export that is split that way.
-/// *Thread-safe.*
+/// Counts what becomes of the OTLP exports of one listener for one cluster. The metrics for splitting by trace, and
+/// those for splitting by resource, appear with the first export that is split that way. The rejected records appear
+/// with the first of them at the latest. *Thread-safe.*
 final class ExportMeters {
     private final Totals byTrace = new Totals();
     private final Totals byResource = new Totals();
@@ -44,9 +45,12 @@ final class ExportMeters {
 
     void add(ExportCounts export) {
         switch (export) {
-            case SpanCounts spans ->
+            case SpanCounts spans -> {
                 byTrace.add(
                         spans, spans.delivered(), spans.rejected(), spans.undelivered(), spans.possiblyDuplicated());
+                addRejected(spans.rejected());
+            }
+            case WholeExportCounts whole -> addRejected(whole.rejectedRecords());
             case ResourceCounts resources -> {
                 byResource.add(
                         resources,
@@ -54,9 +58,14 @@ final class ExportMeters {
                         resources.rejected(),
                         resources.undelivered(),
                         resources.possiblyDuplicatedParts());
-                rejectedRecords.add(resources.rejectedRecords());
+                addRejected(resources.rejectedRecords());
             }
         }
+    }
+
+    /// Adds a number that a Director has stated. It is capped, so that a wrong one cannot overflow the counter.
+    private void addRejected(long records) {
+        rejectedRecords.add(Math.min(records, Integer.MAX_VALUE));
     }
 
     void writeMetrics(String listener, String cluster, MetricWriter out) {
@@ -65,6 +74,12 @@ final class ExportMeters {
         }
         if (byResource.exports.sum() > 0) {
             writeResources(listener, cluster, out);
+        }
+        if (byResource.exports.sum() > 0 || rejectedRecords.sum() > 0) {
+            out.counter(
+                            "usher_otlp_records_rejected",
+                            "Spans, log records and data points that Directors refused for good.")
+                    .add(rejectedRecords.sum(), "listener", listener, "cluster", cluster);
         }
     }
 
@@ -92,10 +107,6 @@ final class ExportMeters {
                 listener,
                 cluster,
                 out);
-        out.counter(
-                        "usher_otlp_records_rejected",
-                        "Spans, log records and data points that Directors refused for good.")
-                .add(rejectedRecords.sum(), "listener", listener, "cluster", cluster);
         out.counter(
                         "usher_otlp_parts_possibly_duplicated",
                         "Parts of exports that are sent again although a Director may have them.")

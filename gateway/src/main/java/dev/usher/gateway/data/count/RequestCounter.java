@@ -101,7 +101,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         }
         var export = request.exportCounts();
         if (export != null && export.takenUnsplit()) {
-            tallies.of(meters.counts).onImpaired(trouble(true, Trouble.NOT_SPLIT, request), request.source(), 1);
+            tallies.of(meters.counts).onImpaired(trouble(false, Trouble.NOT_SPLIT, request), request.source(), 1);
         }
     }
 
@@ -152,6 +152,11 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         // A request with neither data nor a route, as for a browser's icon, counts as a stranger's even
         // if its address is known.
         boolean stray = request.cause() == RejectionCause.NO_ROUTE && !request.announcesData();
+        var admission = request.admission();
+        if (admission != null && request.outcome() == ExchangeOutcome.PARTLY_REJECTED) {
+            // A Director has read the export, so its sender is no scanner, even if it loses records of every export.
+            meters.counts.senders.onAgentServed(admission, 1, true);
+        }
         var tally = tallies.of(meters.counts);
         tally.onFailed(
                 trouble,

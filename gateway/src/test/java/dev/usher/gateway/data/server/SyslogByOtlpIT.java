@@ -203,6 +203,9 @@ class SyslogByOtlpIT {
             assertThat(store.texts()).isEqualTo(sent);
             assertThat(gateway.ledger().dropped()).isEqualTo(2);
             awaitQuote(gateway, "records_rejected", "too old");
+            assertThat(gateway.dataPlane().overview().findings())
+                    .map(each -> each.subject().sender())
+                    .contains("127.0.0.1");
         }
     }
 

@@ -144,7 +144,7 @@ public record FindingPrinter(boolean severalGateways, boolean whole) {
         if (!(finding.getValue("sender") instanceof String sender)) {
             return "";
         }
-        if (finding.getString("state").equals("slowed")) {
+        if (finding.getString("state").equals("slowed") || Trouble.NOT_SPLIT.equals(finding.getString("code"))) {
             return " One of the senders is " + sender + ".";
         }
         // Taps and explanations know only their own gateway.
@@ -162,7 +162,13 @@ public record FindingPrinter(boolean severalGateways, boolean whole) {
         }
         boolean ofDevice = finding.getString("unit").equals("messages")
                 || finding.getString("state").equals("holding");
-        return ofDevice ? " The Device is " + sender + "." : "";
+        if (ofDevice) {
+            return " The Device is " + sender + ".";
+        }
+        var code = finding.getString("code");
+        return Trouble.RECORDS_REJECTED.equals(code) || Trouble.SPANS_REJECTED.equals(code)
+                ? " One of the senders is " + sender + ", and usher top --by token shows their tokens."
+                : "";
     }
 
     public static String names(List<?> names) {

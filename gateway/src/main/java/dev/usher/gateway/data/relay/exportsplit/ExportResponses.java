@@ -21,14 +21,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
-/// Adds up the Directors' answers to the parts of one export, and writes the response for its sender.
-/// *Confined to one event loop.*
+/// Adds up the Directors' answers to one export or its parts, and writes the response for the sender of a split
+/// export. *Confined to one event loop.*
 public final class ExportResponses {
     /// The most bytes of a Director's answer that are read, both before and after decompression.
     public static final int ANSWER_BYTES_MAX = 64 << 10;
 
+    /// The length of the shortest answer in protobuf that says anything.
+    public static final int PROTOBUF_BYTES_MIN = 4;
+
     static final int MESSAGE_CHARACTERS_MAX = 1024;
 
+    private static final int JSON_REJECTION_BYTES_MIN = "{\"partialSuccess\":{\"rejectedSpans\":1}}".length();
     private static final int PARTIAL_SUCCESS_FIELD = 1;
     private static final int REJECTED_FIELD = 1;
     private static final int ERROR_MESSAGE_FIELD = 2;
@@ -58,6 +62,25 @@ public final class ExportResponses {
         this.signal = signal;
     }
 
+    /// Whether the successful answer in the first `length` bytes of `answer` may reject records. It tells the
+    /// ordinary answers by their length, so that they are neither inflated nor parsed.
+    public static boolean mayReject(ExportFormat format, byte[] answer, int length) {
+        int start = format == ExportFormat.GRPC ? GRPC_PREFIX_BYTES : 0;
+        if (length - start < PROTOBUF_BYTES_MIN) {
+            return false;
+        }
+        int shortest = format == ExportFormat.JSON ? JSON_REJECTION_BYTES_MIN : PROTOBUF_BYTES_MIN;
+        if (((answer[start] & 0xff) << 8 | (answer[start + 1] & 0xff)) == GZIP_SIGNATURE) {
+            // The last four bytes of gzip data are the length of the plain data, with the lowest byte first.
+            return length >= ANSWER_BYTES_MAX
+                    || (answer[length - 4] & 0xff) >= shortest
+                    || (answer[length - 3] | answer[length - 2] | answer[length - 1]) != 0;
+        }
+        return length - start >= shortest
+                && (format == ExportFormat.JSON
+                        || answer[start] == (PARTIAL_SUCCESS_FIELD << 3 | ProtobufFields.DELIMITED));
+    }
+
     /// Adds the `partial_success` of a successful answer, which may be compressed with gzip. The buffer is left
     /// as it is. An empty or unreadable answer counts as a full success. If an answer is cut off, a count of
     /// rejected records at its start is still read.
@@ -65,8 +88,7 @@ public final class ExportResponses {
         int prefixBytes = format == ExportFormat.GRPC ? GRPC_PREFIX_BYTES : 0;
         int start = answer.readerIndex() + prefixBytes;
         int length = Math.min(answer.readableBytes() - prefixBytes, ANSWER_BYTES_MAX);
-        // The shortest answer that says anything has four bytes.
-        if (length < 4) {
+        if (length < PROTOBUF_BYTES_MIN) {
             return;
         }
         var bytes = ByteBufUtil.getBytes(answer, start, length);

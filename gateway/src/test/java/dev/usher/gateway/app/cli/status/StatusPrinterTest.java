@@ -15,6 +15,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.TrafficUnit;
@@ -140,6 +141,19 @@ class StatusPrinterTest {
                 new SampleFigures().fails(lost("status_400"), answers, 0, 1).build());
 
         assertThat(status(overview)).contains("a said: \"100%s {too|old}\\u000a\"");
+    }
+
+    @Test
+    void rejectedRecordsHaveTheirSenderAndTheDirectorsWords() {
+        var answers = new Trouble.Occurrences(40, 40, IpAddress.v4(7), new DirectorName("a"), Map.of(), "too old");
+        var rejected = new Trouble(true, Trouble.RECORDS_REJECTED, TrafficUnit.REQUESTS, new ClusterName("west"));
+        var overview = new FixedOverview();
+        overview.listeners =
+                List.of(new SampleFigures().fails(rejected, answers, 10, 1).build());
+
+        assertThat(status(overview))
+                .startsWith("LOSING")
+                .contains("losing records of", "a said: \"too old\"", "One of the senders is 0.0.0.7");
     }
 
     @Test

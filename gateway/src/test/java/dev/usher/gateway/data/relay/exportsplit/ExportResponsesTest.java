@@ -5,6 +5,7 @@ import static dev.usher.gateway.data.relay.exportsplit.ExportFormat.JSON;
 import static dev.usher.gateway.data.relay.exportsplit.ExportFormat.PROTOBUF;
 import static dev.usher.gateway.data.relay.exportsplit.TraceSplitTest.json;
 import static dev.usher.gateway.testkit.SeededRuns.forAll;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -13,11 +14,33 @@ import io.netty.buffer.Unpooled;
 import io.opentelemetry.proto.collector.trace.v1.ExportTracePartialSuccess;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ExportResponsesTest {
+
+    @ParameterizedTest
+    @EnumSource(ExportFormat.class)
+    void theOrdinaryAnswersNeedNoParsingAndTheShortestRejectionDoes(ExportFormat format) {
+        boolean json = format == ExportFormat.JSON;
+        var ordinary = json ? List.of("", "{}", "{\"partialSuccess\":{}}") : List.of("", "\n\0");
+        var shortest = json ? "{\"partialSuccess\":{\"rejectedSpans\":1}}" : "\n\2\b\1";
+
+        for (boolean gzip : List.of(false, true)) {
+            assertThat(ordinary).noneMatch(answer -> mayReject(format, answer, gzip));
+            assertThat(mayReject(format, shortest, gzip)).isTrue();
+            assertThat(mayReject(format, shortest + " ".repeat(256 - shortest.length()), gzip))
+                    .isTrue();
+        }
+    }
+
+    private static boolean mayReject(ExportFormat format, String answer, boolean gzip) {
+        var message = gzip ? ExportBodies.gzip(answer.getBytes(UTF_8)) : answer.getBytes(UTF_8);
+        var body = format == ExportFormat.GRPC ? ExportBodies.grpc(message, gzip) : message;
+        return ExportResponses.mayReject(format, body, body.length);
+    }
 
     @ParameterizedTest
     @EnumSource

@@ -66,6 +66,11 @@ public interface ClientStream extends BodySink, RelaySink {
     /// is always 0 for a request that the gateway sends by itself.
     long receivedBytes();
 
+    /// Whether the gateway sends the request by itself, as it does a copy.
+    default boolean isOwnRequest() {
+        return false;
+    }
+
     /// Whether the response has shown that the request is a gRPC call which streams messages to the client.
     default boolean isGrpcStream() {
         return false;

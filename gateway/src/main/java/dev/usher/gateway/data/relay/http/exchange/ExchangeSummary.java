@@ -343,6 +343,12 @@ public final class ExchangeSummary implements CountedRequest {
         };
     }
 
+    /// Whether the Director's answer counts among its failed requests. A partial success does not, because a
+    /// rollout would wait for ever at a Director whose senders have one outdated record in each export.
+    boolean hasFailedAtDirector() {
+        return cause == null && !challenged && hasFailed() && outcome() != ExchangeOutcome.PARTLY_REJECTED;
+    }
+
     /// The status of the Director's answer, for people.
     String describeAnswer() {
         return grpcErrorFields == null ? "answered " + status : "answered gRPC status " + grpcStatus;
@@ -370,7 +376,7 @@ public final class ExchangeSummary implements CountedRequest {
     }
 
     /// Returns what became of the spans or resources of an OTLP export. Null unless the export went to the
-    /// splitter and its delivery has ended.
+    /// splitter and its delivery has ended, or its Director has rejected records by a partial success.
     @Override
     public @Nullable ExportCounts exportCounts() {
         return exportCounts;

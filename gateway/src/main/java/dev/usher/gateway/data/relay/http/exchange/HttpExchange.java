@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.exchange.WholeExportCounts;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.PeerComparison;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
@@ -58,6 +59,7 @@ public final class HttpExchange extends RelayedExchange {
     private @Nullable TrialAnswer trialAnswer;
 
     private @Nullable AnswerSample sample;
+    private @Nullable ExportAnswerSample exportAnswer;
     private @Nullable PeerComparison peers;
     private long bindingKey;
 
@@ -272,6 +274,9 @@ public final class HttpExchange extends RelayedExchange {
             if (request.head().directorHost == null) {
                 stages().dispatcher().onRefusalOfSendersHost(this, response.status);
             }
+        } else if (slot != null && !client.isOwnRequest()) {
+            // A split export has no slot. Its parts and the exports of syslog read their answers themselves.
+            exportAnswer = ExportAnswerSample.of(request.head(), summary.rewrite, response, towardsClient());
         }
         request.releaseCopy();
         var forClient = trialAnswer == null ? response : trialAnswer.headFor(response);
@@ -285,7 +290,7 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     public BodySink responseBody() {
-        return sample == null ? towardsClient() : sample;
+        return sample != null ? sample : exportAnswer != null ? exportAnswer : towardsClient();
     }
 
     private BodySink towardsClient() {
@@ -340,9 +345,23 @@ public final class HttpExchange extends RelayedExchange {
         }
     }
 
+    /// Records what a partial success in the complete answer rejects. It is called after [#recordAnswer], as a
+    /// Director that rejects some records works, and the balancer must not take its traffic away.
+    private void recordRejectedRecords() {
+        var rejection = exportAnswer == null ? null : exportAnswer.rejection();
+        if (rejection != null && summary.outcome() == ExchangeOutcome.ACCEPTED) {
+            summary.setExportCounts(new WholeExportCounts(rejection.rejectedSpans()));
+            summary.detail = "answered with partial_success: " + rejection.rejectedSpans() + " records rejected";
+            if (tryQuote()) {
+                summary.setQuote(clean(rejection.message()));
+            }
+        }
+    }
+
     public void onResponseEnd() {
         summary.completed = true;
         recordAnswer();
+        recordRejectedRecords();
         if (summary.grpcErrorFields != null && tryQuote()) {
             summary.setQuote(clean(AnswerWords.ofGrpc(summary.grpcErrorFields)));
         } else if (sample != null) {

@@ -96,6 +96,11 @@ public abstract class OwnRequest implements ClientStream {
     }
 
     @Override
+    public final boolean isOwnRequest() {
+        return true;
+    }
+
+    @Override
     public ByteBufAllocator allocator() {
         return allocator;
     }

@@ -506,9 +506,7 @@ public abstract class RelayedExchange {
         stages().recorder().onEnded(summary);
         request.release();
         if (slot != null) {
-            slot.release(
-                    directorFailed || summary.cause == null && !summary.challenged && summary.hasFailed(),
-                    directorFailed || summary.directorAtFault);
+            slot.release(directorFailed || summary.hasFailedAtDirector(), directorFailed || summary.directorAtFault);
         }
     }
 

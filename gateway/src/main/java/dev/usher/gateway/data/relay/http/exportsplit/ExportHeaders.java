@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.http.exportsplit;
 
-import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.data.relay.exportsplit.BodyEncoding;
 import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.data.relay.exportsplit.OtlpSignal;
+import dev.usher.gateway.data.relay.http.exchange.ExportPaths;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import java.util.ArrayList;
@@ -25,54 +25,23 @@ record ExportHeaders(
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
 
-    private static final List<OtlpSignal> ALL_SIGNALS = List.of(OtlpSignal.values());
-    private static final List<OtlpSignal> TRACES = List.of(OtlpSignal.TRACES);
-
-    /// Returns the signal of a POST whose path ends in an OTLP export path, as sent or as rewritten for the
-    /// Director. Returns null for any other request, and if the cluster does not split that signal.
+    /// Returns the signal of an OTLP export. Returns null for any other request, and if the cluster does not split
+    /// that signal.
     static @Nullable OtlpSignal signalOf(AuthenticatedExchange exchange, HttpHead request) {
         var balancing = exchange.routed().cluster().balancing();
-        if (!balancing.splitsExports() || !request.methodIs("POST")) {
+        if (!balancing.splitsExports()) {
             return null;
         }
-        var signals = balancing.splitsResources() ? ALL_SIGNALS : TRACES;
-        for (var signal : signals) {
-            if (request.pathEndsWith(httpPath(signal)) || request.pathEndsWith(grpcPath(signal))) {
-                return signal;
-            }
-        }
-        var rewrite = PathRewrite.of(exchange, request);
-        var path = rewrite == null ? "" : rewrite.apply(request.path());
-        for (var signal : signals) {
-            if (path.endsWith(httpPath(signal)) || path.endsWith(httpPath(signal) + "/")) {
-                return signal;
-            }
-        }
-        return null;
-    }
-
-    private static String httpPath(OtlpSignal signal) {
-        return switch (signal) {
-            case TRACES -> IngestProtocol.HTTP_TRACES_PATH;
-            case LOGS -> IngestProtocol.HTTP_LOGS_PATH;
-            case METRICS -> IngestProtocol.HTTP_METRICS_PATH;
-        };
-    }
-
-    private static String grpcPath(OtlpSignal signal) {
-        return switch (signal) {
-            case TRACES -> IngestProtocol.GRPC_TRACES_PATH;
-            case LOGS -> IngestProtocol.GRPC_LOGS_PATH;
-            case METRICS -> IngestProtocol.GRPC_METRICS_PATH;
-        };
+        var signal = ExportPaths.signalOf(request, PathRewrite.of(exchange, request));
+        return balancing.splitsResources() || signal == OtlpSignal.TRACES ? signal : null;
     }
 
     static ExportHeaders of(OtlpSignal signal, HttpHead head) {
         var format = formatOf(head);
         if (format == null
                 || head.isGrpc != (format == ExportFormat.GRPC)
-                || head.isGrpc != head.pathEndsWith(grpcPath(signal))) {
-            var expected = head.pathEndsWith(grpcPath(signal))
+                || head.isGrpc != head.pathEndsWith(ExportPaths.grpcPath(signal))) {
+            var expected = head.pathEndsWith(ExportPaths.grpcPath(signal))
                     ? "application/grpc, by HTTP/2"
                     : "application/x-protobuf or application/json";
             return unknown(signal, head.isGrpc ? ExportFormat.GRPC : ExportFormat.PROTOBUF, "content-type", expected);

@@ -275,14 +275,7 @@ class ResourceSplitIT {
             assertThat(metric(gateway, "usher_otlp_resources_total", "rejected"))
                     .isEqualTo(resources);
 
-            // The status names a single loss only if its sender has also delivered something.
-            export(
-                    gateway,
-                    METRICS,
-                    PROTOBUF,
-                    ResourceExports.of(METRICS, entries(METRICS, directors.all.get(1).taken)));
-            export(gateway, METRICS, PROTOBUF, metrics);
-            assertThat(Samplers.findings(gateway, 3))
+            assertThat(Samplers.findings(gateway, 1))
                     .map(finding -> finding.subject().code())
                     .contains("records_rejected");
         }

@@ -43,6 +43,9 @@ final class Samplers implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     final List<Sampler> all = new ArrayList<>();
 
+    /// The version by which the client sends everything but gRPC.
+    HttpVersion version = HttpVersion.HTTP_1_1;
+
     /// @param body without gRPC's prefix, and decompressed
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Part(String path, MultiMap headers, byte[] body) {
@@ -173,11 +176,13 @@ final class Samplers implements AutoCloseable {
                 .clusters("[{name: eu-west, directors: " + addresses(all) + ", " + TraceSplitIT.BALANCING + "}]");
     }
 
-    /// The findings of `usher status` after the first `exchanges`.
+    /// The findings of `usher status` about listeners after the first `exchanges`.
     static List<Finding> findings(TestGateway gateway, int exchanges) {
         gateway.logEntry(exchanges - 1);
         gateway.dataPlane().overview().measureNow();
-        return gateway.dataPlane().overview().findings();
+        return gateway.dataPlane().overview().findings().stream()
+                .filter(finding -> finding.subject().listener() != null)
+                .toList();
     }
 
     void refuse(Predicate<Part> parts) {
@@ -214,7 +219,7 @@ final class Samplers implements AutoCloseable {
         var type =
                 grpc ? "application/grpc" : format == ExportFormat.JSON ? "application/json" : "application/x-protobuf";
         var client = vertx.createHttpClient(new HttpClientOptions()
-                .setProtocolVersion(grpc ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1)
+                .setProtocolVersion(grpc ? HttpVersion.HTTP_2 : version)
                 .setHttp2ClearTextUpgrade(false));
         return client.request(HttpMethod.POST, gateway.port(), "127.0.0.1", path)
                 .compose(request -> {

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.ListenerLastMinute;
+import dev.usher.gateway.core.verdict.SenderTrouble;
 import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.traces.ExportBodies;
@@ -132,7 +134,15 @@ class UnusualExportsIT {
                     });
             assertThat(gateway.logEntry(0).detail()).startsWith("not split: ").contains("expected");
             assertThat(gateway.metrics()).containsPattern("usher_trace_exports_not_split_total\\{.*} 1.0");
-            assertThat(Samplers.findings(gateway, 1).getFirst().text()).containsIgnoringCase("not splitting");
+            assertThat(Samplers.findings(gateway, 1)).singleElement().satisfies(finding -> {
+                assertThat(finding.state()).isEqualTo(Finding.State.UPKEEP);
+                assertThat(finding.needsAttention()).isFalse();
+                assertThat(finding.text()).contains("not splitting");
+            });
+            assertThat(gateway.dataPlane().overview().listeners())
+                    .flatMap(ListenerLastMinute::pairs)
+                    .flatMap(SenderTrouble::of)
+                    .isEmpty();
         }
     }
 }
