@@ -343,7 +343,8 @@ listeners:
     # on: messages that a failed Director may not have read are sent again, and some arrive twice. off: they are not, and
     # some are lost. Default: on.
     resend: on
-    # Keeps messages on disk while no Director takes them; docs/traffic/spool.md explains it. Default: none.
+    # Keeps messages on disk while no Director takes them; docs/traffic/spool.md explains it. Every listener
+    # with framing has a spool, unless it says `spool: off`.
     spool:
       # When it is full, Devices are no longer read, except for targets that can use its reserve.
       # 1MiB..1024GiB. Default: 1GiB.
@@ -414,7 +415,8 @@ listeners:
     # While datagrams arrive in quick succession, they are read at this interval, which saves most of the CPU time. At
     # most 1ms is used for each MiB of receive buffer. 0s..20ms. Default: 1ms.
     batch_delay: 1ms
-    # Keeps datagrams on disk while no Director takes them; not with request_reply. Default: none.
+    # Keeps datagrams on disk while no Director takes them. Every listener without request_reply has a spool, unless
+    # it says `spool: off`.
     spool:
       # When it is full, datagrams are lost, except for targets that can use its reserve.
       # 1MiB..1024GiB. Default: 1GiB.

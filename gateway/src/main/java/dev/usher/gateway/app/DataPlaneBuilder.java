@@ -9,7 +9,6 @@ import dev.usher.gateway.app.reload.ListenerChange;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.DeviceAccounts;
-import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.director.DirectorDrainer;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.FallbackSwitches;
@@ -169,7 +168,7 @@ final class DataPlaneBuilder {
                 new HeapUsage(context.ticker())::exceeds,
                 settings.explainHistory(),
                 tracer,
-                new SpoolOwner(settings.name(), settings.dataDir(), context.file()),
+                context.spoolOwner(),
                 true,
                 () -> context.configuration().gateway().drainTimeout());
     }

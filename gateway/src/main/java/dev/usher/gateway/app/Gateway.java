@@ -30,6 +30,7 @@ import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.loop.IngressVerticle;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
@@ -93,13 +94,15 @@ final class Gateway {
     ///     user is created
     /// @param beforeServing an action that runs at least once before the first connection or datagram is taken
     /// @param temporaryDataDir whether `data_dir` is deleted when the process ends
+    /// @param spoolOwner the identity under which the gateway finds and claims its spools
     record StartOptions(
             ConfigurationFileWatcher fileWatcher,
             GatewayConfiguration configuration,
             StartupSockets startupSockets,
             BiConsumer<String, String> onFirstUserCreated,
             Runnable beforeServing,
-            boolean temporaryDataDir) {}
+            boolean temporaryDataDir,
+            SpoolOwner spoolOwner) {}
 
     /// Starts a gateway, and returns once it listens. It reads from sockets that it has inherited only when it
     /// is ready, and this call waits for that too.
@@ -216,6 +219,7 @@ final class Gateway {
         metrics.bind(new ProcessMetrics(ProgramFingerprint.version()));
         return new StartupContext(
                 options.fileWatcher().file(),
+                options.spoolOwner(),
                 () -> configuration,
                 options.startupSockets(),
                 new SnapshotHolder(),

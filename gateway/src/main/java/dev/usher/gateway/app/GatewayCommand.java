@@ -24,6 +24,8 @@ import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.ClosedRoutes;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.data.delivery.spool.SpoolFiles;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +59,9 @@ final class GatewayCommand extends BaseCommand {
     /// The most times that a start waits for a recently written file of source addresses to stop changing. The
     /// limit keeps a file that changes all the time from preventing the start.
     private static final int FILE_SETTLE_WAITS_MAX = 5;
+
+    /// The folder for the spool of a gateway that has neither a file nor `--spool`.
+    private static final Path DATA_OF_FLAGS = Path.of("data");
 
     @Parameters(
             arity = "0..1",
@@ -112,8 +117,8 @@ final class GatewayCommand extends BaseCommand {
 
     /// Runs a gateway from a configuration generated from the flags, or with `--print` only prints it, and
     /// returns the exit code. The file and the `data_dir` beside it are in a temporary folder, so that nothing
-    /// is left behind. With `--spool`, the spool's folder is the `data_dir`, so that the next start or the
-    /// printed file counts as the spool's owner.
+    /// is left behind. Only a spool lies in `data` below the working directory, where the next start finds it. With
+    /// `--spool`, the spool's folder is the `data_dir`, so that the printed file counts as the spool's owner.
     private int runFromFlags() throws IOException {
         String yaml;
         try {
@@ -130,11 +135,18 @@ final class GatewayCommand extends BaseCommand {
         var spool = flags.spoolFolder();
         try (var _ = spool == null ? null : lock(spool);
                 var folder = TemporaryFolder.create("usher-")) {
-            return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
+            return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), () -> cleanUp(folder));
         } catch (ConfigException problem) {
             throw wrongUsage(GatewayFlags.describe(problem.mistakes()));
         } catch (IOException | UncheckedIOException problem) {
             throw new IOException(GatewayFlags.withFlags(String.valueOf(problem.getMessage())), problem);
+        }
+    }
+
+    private void cleanUp(TemporaryFolder folder) {
+        folder.close();
+        if (flags.spoolsInWorkingDirectory()) {
+            SpoolFiles.deleteIfEmptyFolder(DATA_OF_FLAGS);
         }
     }
 
@@ -145,7 +157,7 @@ final class GatewayCommand extends BaseCommand {
         FileChannel channel;
         try {
             channel = FileChannel.open(
-                    Files.createDirectories(spool).resolve("usher.lock"),
+                    Files.createDirectories(spool).resolve(SpoolFlags.LOCK),
                     Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (IOException _) {
@@ -232,12 +244,26 @@ final class GatewayCommand extends BaseCommand {
                 startupSockets,
                 this::printFirstUser,
                 stop::register,
-                givenFile == null && flags.spoolFolder() == null);
+                givenFile == null && flags.spoolFolder() == null,
+                spoolOwner(file, configuration));
         var gateway = Gateway.start(options, context().ticker());
         // The start counts as done here, before a predecessor lets go of its sockets.
         FatalErrors.started();
         sighup.onSignal(gateway::reload);
         return new GatewayProcessLifecycle(gateway, options, program, systemd);
+    }
+
+    private SpoolOwner spoolOwner(Path file, GatewayConfiguration configuration) {
+        var settings = configuration.gateway();
+        if (givenFile != null) {
+            return new SpoolOwner(settings.name(), settings.dataDir(), file);
+        }
+        if (flags.spoolFolder() != null) {
+            return new SpoolOwner(settings.name(), settings.dataDir(), settings.dataDir());
+        }
+        var listener = configuration.listeners().getFirst();
+        var dataDir = flags.spoolsInWorkingDirectory() ? DATA_OF_FLAGS : settings.dataDir();
+        return SpoolOwner.ofFlags(settings.name(), dataDir, listener.address().toString());
     }
 
     private static void prepareProcess(Path file, GatewayConfiguration configuration) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.observability.MetricRegistry;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 /// @param metrics the registry in which each part publishes its metrics
 record StartupContext(
         Path file,
+        SpoolOwner spoolOwner,
         Supplier<GatewayConfiguration> inUse,
         StartupSockets startupSockets,
         SnapshotHolder snapshots,

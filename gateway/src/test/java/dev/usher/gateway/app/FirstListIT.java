@@ -8,6 +8,7 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.net.SourceFile;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -50,7 +51,7 @@ class FirstListIT {
         var configuration = GatewayConfiguration.loadToRun(file).value();
         var sockets = StartupSockets.obtain(configuration, false, SystemdNotifier.fromEnvironment());
         var options = new Gateway.StartOptions(
-                new ConfigurationFileWatcher(file), configuration, sockets, (_, _) -> {}, () -> {}, true);
+                new ConfigurationFileWatcher(file), configuration, sockets, (_, _) -> {}, () -> {}, true, new SpoolOwner("usher", configuration.gateway().dataDir(), file));
         return Gateway.start(options, Ticker.system());
     }
 

@@ -9,6 +9,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.relay.datagram.EpollUdpSocket;
 import dev.usher.gateway.data.tls.CertificateLoadException;
@@ -273,7 +274,8 @@ class GatewayIT {
                 new StartupSockets(sockets, null),
                 (_, _) -> {},
                 beforeServing,
-                false);
+                false,
+                new SpoolOwner("usher", configuration.gateway().dataDir(), folder.resolve("gateway.yaml")));
         return Gateway.start(options, Ticker.system());
     }
 

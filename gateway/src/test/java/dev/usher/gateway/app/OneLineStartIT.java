@@ -12,6 +12,9 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,6 +88,82 @@ class OneLineStartIT {
             assertThat(temporary).isDirectoryNotContaining("glob:**/usher-" + first.pid() + "-*");
 
             aSecondGatewayMustBeChosenUntilItHasAUser(second, ports.findFree());
+        }
+    }
+
+    @Test
+    void twoLinesInOneFolderKeepTheirOwnMessagesAndLeaveNothingBehind() throws IOException {
+        shell("chown " + OWNER + " $0");
+        var ports = new LocalPorts();
+        var lines = Stream.generate(() -> new SyslogLine(ports.findFree(), ports.findFree()))
+                .limit(2)
+                .toList();
+        var gateways = lines.stream()
+                .map(line -> await(usher(OWNER, line.text()), " started;"))
+                .toList();
+        for (var line : lines) {
+            line.send();
+        }
+        for (var gateway : gateways) {
+            gateway.terminate();
+            await(gateway, "1 messages are kept");
+            assertThat(gateway.exitCode(60)).isZero();
+        }
+
+        for (var line : lines.reversed()) {
+            var gateway = await(usher(OWNER, line.text()), " started;");
+            line.receive();
+            gateway.terminate();
+            assertThat(gateway.exitCode(60)).isZero();
+        }
+
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void withoutAWritableFolderMessagesWaitInMemoryAndTheStatusSaysSo() throws IOException {
+        var ports = new LocalPorts();
+        var line = new SyslogLine(ports.findFree(), ports.findFree());
+        await(usher(OWNER, line.text()), " started;");
+
+        line.send();
+
+        Eventually.holds("the status says so", LIMIT, () -> {
+            var status = usher(OWNER, "status");
+            status.exitCode(60);
+            return status.output().contains("only in memory");
+        });
+        line.receive();
+    }
+
+    /// The shortest command line for syslog, with the Device and the collector that belong to it.
+    private record SyslogLine(int port, int collectorPort) {
+        String text() {
+            return "gateway --protocol syslog --admin 127.0.0.1:0 --listen 127.0.0.1:%d --to 127.0.0.1:%d"
+                    .formatted(port, collectorPort);
+        }
+
+        void send() throws IOException {
+            try (var device = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                device.getOutputStream().write(("<13>to " + port + "\n").getBytes(StandardCharsets.UTF_8));
+                device.shutdownOutput();
+                device.setSoTimeout((int) LIMIT.toMillis());
+                assertThat(device.getInputStream().read()).isEqualTo(-1);
+            }
+        }
+
+        /// Runs the collector until it has a message, and checks that it is the one that [#send] has sent.
+        void receive() throws IOException {
+            try (var collector = new ServerSocket(collectorPort, 50, InetAddress.getLoopbackAddress())) {
+                collector.setSoTimeout((int) LIMIT.toMillis());
+                var received = "";
+                for (int i = 0; i < 1000 && received.isEmpty(); i++) {
+                    try (var connection = collector.accept()) {
+                        received = new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    }
+                }
+                assertThat(received).isEqualTo("<13>to " + port + "\n");
+            }
         }
     }
 

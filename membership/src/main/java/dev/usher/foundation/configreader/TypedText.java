@@ -46,7 +46,7 @@ public final class TypedText {
     }
 
     /// Returns true for `true`, `yes` or `on`, false for `false`, `no` or `off`, and null for any other text.
-    static @Nullable Boolean truthValue(String text) {
+    public static @Nullable Boolean truthValue(String text) {
         return switch (keyword(text)) {
             case "true", "yes", "on" -> Boolean.TRUE;
             case "false", "no", "off" -> Boolean.FALSE;

@@ -157,18 +157,22 @@ public final class GatewayFlags {
         if (listen == null || !pool.hasDirectors()) {
             throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
         }
-        spool.checkSizeHasFolder();
         checkCombination(listensWithTls());
-        if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
+        boolean namesSpool = spool.hasPlace() || spool.hasSize();
+        if (namesSpool && !isUdp() && protocol != ListenerKind.SYSLOG) {
             throw new IllegalArgumentException(
-                    "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
+                    "--protocol: %s (expected: syslog, udp or flow with %s)"
+                            .formatted(service(), spool.hasPlace() ? "--spool" : "--spool-size"));
         }
         Function<Path, String> absolute = path -> path.toAbsolutePath().toString();
         var listener = listener();
         var gateway = new JsonObject();
-        if (spool.folder != null) {
+        if (namesSpool) {
             listener.put("spool", spool.settings());
-            gateway.put("data_dir", absolute.apply(spool.folder));
+        }
+        var spoolFolder = spool.folder();
+        if (spoolFolder != null) {
+            gateway.put("data_dir", absolute.apply(spoolFolder));
         }
         if (listensWithTls()) {
             listener.put("tls", tls(certificateFiles(absolute), absolute));
@@ -192,9 +196,14 @@ public final class GatewayFlags {
         }
     }
 
-    /// The folder of `--spool`, which is the gateway's `data_dir`; null without that flag.
+    /// The folder of `--spool`, which is the gateway's `data_dir`; null unless that flag names one.
     public @Nullable Path spoolFolder() {
-        return spool.folder;
+        return spool.folder();
+    }
+
+    /// Whether the listener has a spool, and no flag says where.
+    public boolean spoolsInWorkingDirectory() {
+        return !spool.hasPlace() && (isUdp() || protocol == ListenerKind.SYSLOG);
     }
 
     /// Returns one message with the mistakes of the configuration that was generated from flags. It names the

@@ -37,7 +37,7 @@ import picocli.CommandLine.Mixin;
             "It overwrites nothing. Without --listen, HTTP and gRPC use port 8443, syslog 5514 (6514 with TLS),"
                     + " and flows 2055.",
             "Directors at OTLP's port 4318 get syslog as OTLP logs, and OTLP by gRPC at port 4317.",
-            "Syslog and UDP always get a spool. With --store, the admin address is :8480, with TLS."
+            "Syslog and UDP get a spool. With --store, the admin address is :8480, with TLS."
         })
 public final class InitCommand extends BaseCommand {
     static final String CONFIGURATION = "usher.yaml";

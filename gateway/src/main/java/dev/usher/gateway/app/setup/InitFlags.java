@@ -175,7 +175,7 @@ final class InitFlags {
         require(expires == null || usesToken(), wrongProtocol + "http or grpc with --expires)");
         require(syslogAddress == null || gateway.protocol == ListenerKind.HTTP, wrongProtocol + "http with --syslog)");
         boolean hasSpool = syslogAddress != null || gateway.isUdp() || gateway.mayBeSyslog();
-        require(hasSpool || gateway.spoolFolder() == null, wrongProtocol + "syslog, udp or flow with --spool)");
+        require(hasSpool || !gateway.spool.hasPlace(), wrongProtocol + "syslog, udp or flow with --spool)");
         require(hasSpool || !gateway.spool.hasSize(), wrongProtocol + "syslog, udp or flow with --spool-size)");
         boolean flow = gateway.protocol == ListenerKind.FLOW;
         require(sourceAddress == null || flow, wrongProtocol + "flow with --source-address)");

@@ -10,9 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags that give a listener a spool.
+/// The flags that place, size or turn off a listener's spool.
 public final class SpoolFlags {
-    public static final String EXPECTED = "a folder and a size as --spool DIR --spool-size 10GiB";
+    public static final String EXPECTED = "off, or a folder and a size as --spool DIR --spool-size 10GiB";
+
+    /// The file in the folder of `--spool` that a running gateway locks.
+    public static final String LOCK = "usher.lock";
 
     private static final Pattern SETTING = Pattern.compile(
             "(?i)(.*[:,= ])?\\d[\\d.,]* ?([kmgt]i?b?|b|%|s|min|h|hours?|d|days?)|\\d+|true|false|on|off|yes|no|none");
@@ -20,10 +23,9 @@ public final class SpoolFlags {
     @Option(
             names = "--spool",
             paramLabel = "DIR",
-            description =
-                    "With --protocol syslog, udp or flow: keeps messages in this folder while no Director takes them.")
-    @Nullable
-    Path folder;
+            description = "With --protocol syslog, udp or flow: the folder that keeps messages while no Director takes"
+                    + " them, or off to keep them only in memory. Default: data.")
+    private @Nullable Path given;
 
     @Option(
             names = "--spool-size",
@@ -40,15 +42,29 @@ public final class SpoolFlags {
         return size != null;
     }
 
-    void checkSizeHasFolder() {
-        if (folder == null && size != null) {
-            throw new IllegalArgumentException("--spool-size: " + size + " (expected: together with --spool DIR)");
-        }
+    boolean hasPlace() {
+        return given != null;
+    }
+
+    /// Returns the folder of `--spool`; null without that flag, and with `--spool off`.
+    @Nullable
+    Path folder() {
+        return isOff() ? null : given;
+    }
+
+    private boolean isOff() {
+        return given != null
+                && Boolean.FALSE.equals(TypedText.truthValue(given.toString()))
+                && !Files.isDirectory(given);
     }
 
     /// Throws if the value of `--spool` looks like a size, a time or a switch instead of a folder. A folder
     /// that exists is accepted whatever its name, as it may hold messages.
     void check() {
+        if (isOff() && size != null) {
+            throw new IllegalArgumentException("--spool-size: " + size + " (expected: absent with --spool off)");
+        }
+        var folder = folder();
         if (folder != null && looksLikeSetting(folder) && !Files.isDirectory(folder)) {
             throw new IllegalArgumentException("--spool: " + folder + " (expected: " + EXPECTED
                     + "; if this is the folder's name, create it first)");
@@ -56,12 +72,14 @@ public final class SpoolFlags {
     }
 
     List<String> notes() {
+        var folder = folder();
         return folder != null && size == null && looksLikeSetting(folder)
                 ? List.of("--spool " + folder + " names a folder; the spool holds 1GiB unless you give --spool-size")
                 : List.of();
     }
 
-    JsonObject settings() {
-        return JsonObject.of("size", Objects.requireNonNullElse(size, "1GiB"));
+    /// Returns the value of a listener's key `spool`.
+    Object settings() {
+        return isOff() ? "off" : JsonObject.of("size", Objects.requireNonNullElse(size, "1GiB"));
     }
 }

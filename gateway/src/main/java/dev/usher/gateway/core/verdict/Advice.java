@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record Advice(List<ListenerSettings> listeners, boolean directorsOut) {
     enum Remedy {
         BRING_BACK("Bring a Director back; usher get directors says why each is out."),
-        SPOOL("Give the listener a spool."),
+        SPOOL("Remove spool: off from the listener."),
         SPOOL_ROOM("Check the spool's limits with usher spool status."),
         RESEND("Remove resend: off, so that unconfirmed messages are sent again."),
         TCP_TO_DIRECTORS("Syslog is safer with director_protocol: tcp."),

@@ -163,7 +163,10 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                         hold == null
                                 ? advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK))
                                 : "Raise spool.size. " + hold.nextStep())
-                : new Finding.Words(name + " cannot use its disk", content(spool), "Mend the disk: " + spool.fault());
+                : new Finding.Words(
+                        name + " cannot use its disk",
+                        content(spool) + ", and further ones wait only in memory",
+                        "Mend the disk: " + spool.fault());
         var subject = subject();
         var code = spool.fault() == null ? null : SPOOL_FAULTY;
         return new Finding(

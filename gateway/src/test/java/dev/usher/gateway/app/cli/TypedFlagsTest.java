@@ -46,7 +46,7 @@ class TypedFlagsTest {
             GATEWAY --spool data/spool:10GB | --spool DIR --spool-size
             GATEWAY --spool size=1.5GiB | --spool DIR --spool-size
             GATEWAY --spool data 10GiB | --spool DIR --spool-size
-            GATEWAY --spool-size 10GiB | --spool-size: 10GiB (expected: together with --spool
+            GATEWAY --spool off --spool-size 10GiB | --spool-size: 10GiB (expected: absent with --spool off
             GATEWAY --spool data --spool-size 10GB | --spool-size: "10GB": GB can mean
             GATEWAY --director-framing crlf | octet_counted
             gateway --print --listen :1 --to 127.0.0.1:2 --director-framing lf | --protocol syslog
@@ -100,6 +100,8 @@ class TypedFlagsTest {
 
     @Test
     void aSpoolHasAFolderAndASize() {
+        assertThat(run("GATEWAY --spool off").ok()).containsPattern("spool: .?off").doesNotContain("data_dir");
+        assertThat(run("GATEWAY --spool-size 5GiB").ok()).contains("5GiB").doesNotContain("data_dir");
         assertThat(run("GATEWAY --spool ./10GiB --spool-size 5GiB").ok()).contains("/10GiB", "5GiB");
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli.spool;
 
 import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.gateway.app.setup.SpoolFlags;
 import dev.usher.gateway.core.config.ConfigurationParts;
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.List;
 /// @param sizeBytes the spool's size limit; 0 if no configuration gives one
 /// @param orphaned whether a configuration shows that the spool's listener is gone
 record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
-    private static final String CHOICES = "gateway's configuration, or the folder of its --spool";
+    private static final String CHOICES = "gateway's configuration, or the folder of its --spool, which is data by default";
 
     static final String FILE_DESCRIPTION = "The " + CHOICES + ".";
 
@@ -23,7 +24,8 @@ record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
             return configuredIn(fileOrFolder);
         }
         var found = foldersIn(fileOrFolder.toAbsolutePath().normalize());
-        if (found.isEmpty()) {
+        // A gateway that stops deletes its empty spool, and leaves its lock in the folder of `--spool`.
+        if (found.isEmpty() && Files.notExists(fileOrFolder.resolve(SpoolFlags.LOCK))) {
             throw new ConfigException(
                     fileOrFolder.toString(), "", "a folder without a gateway's spools (expected: the " + CHOICES + ")");
         }
@@ -38,12 +40,15 @@ record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
         for (var listener : ConfigurationParts.spools(file)) {
             var settings = listener.settings();
             if (settings != null) {
-                var folder = SpoolFolder.of(dataDir, listener);
+                var named = SpoolFolder.of(dataDir, listener);
+                var folder = settings.dir() == null ? named.ofGatewayWith(file) : named;
                 spools.put(folder, new LocalSpool(folder, settings.sizeBytes(), false));
             }
         }
         for (var folder : SpoolFolder.findAll(dataDir)) {
-            if (!spools.containsKey(folder) && folder.status(true).bytes() > 0) {
+            if (!spools.containsKey(folder)
+                    && !folder.isUsedByOtherThan(file)
+                    && folder.status(true).bytes() > 0) {
                 spools.put(folder, new LocalSpool(folder, 0, true));
             }
         }

@@ -18,7 +18,8 @@ public record SpoolSettings(
             Keys.size("size", "1GiB", "1MiB", "1024GiB")
                     .in("sizeBytes")
                     .tagged(ListenerReload.AT_ONCE)
-                    .doc("How much disk space the spool may take. When it is full, TCP connections are no longer read"
+                    .doc("How much disk space the spool may take, if its disk has the room. When it is full,"
+                            + " TCP connections are no longer read"
                             + " and datagrams are lost. If the listener has several targets, those that hold little can"
                             + " then use a reserve above this size: a tenth of it, and at most 256 MiB."),
             Keys.path("dir")

@@ -18,7 +18,7 @@ final class PosixLockFile implements SpoolLockFile {
 
     PosixLockFile(Path folder, SpoolOwner gateway) {
         this.folder = folder;
-        this.path = folder.resolve("lock");
+        this.path = folder.resolve(SpoolLocks.FILE_NAME);
         this.gateway = gateway;
     }
 

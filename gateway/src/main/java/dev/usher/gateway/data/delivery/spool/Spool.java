@@ -133,7 +133,7 @@ public final class Spool {
     }
 
     public void resize(long sizeBytes) {
-        disk.space.sizeBytes = sizeBytes;
+        disk.space.resize(sizeBytes);
     }
 
     /// Returns the queue with this name, and creates it if it is missing.
@@ -227,10 +227,18 @@ public final class Spool {
 
     /// Writes and syncs the pending batches, and leaves the segments to the next process. It blocks for up to 20 s.
     public void close() {
+        close(() -> {});
+    }
+
+    /// Closes the spool like [#close()], and runs `afterwards` on the spool's thread within the same time limit.
+    void close(Runnable afterwards) {
         if (disk.thread.isShutdown()) {
             return;
         }
-        boolean inTime = disk.run(this::writeAndUnlock)
+        boolean inTime = disk.run(() -> {
+                    writeAndUnlock();
+                    afterwards.run();
+                })
                 .thenApply(_ -> true)
                 .completeOnTimeout(false, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
@@ -290,7 +298,7 @@ public final class Spool {
             sideQueues.removeEmpty();
             sideQueues.findSources();
         } finally {
-            disk.space.onDiskMeasured(disk.storage.freeBytes(folder.path()));
+            disk.measure();
             syncStep.run();
         }
     }

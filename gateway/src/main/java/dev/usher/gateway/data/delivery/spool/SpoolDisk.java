@@ -19,6 +19,7 @@ final class SpoolDisk {
     static final int PENDING_BYTES_MAX = 8 << 20;
 
     private static final int LOGGED_FAULTS_MAX = 4096;
+    private static final String NEARLY_FULL = "the disk is nearly full, and the spool leaves the rest of it free";
 
     final Path folder;
     final SpoolLocks locks;
@@ -95,8 +96,16 @@ final class SpoolDisk {
         } catch (RuntimeException | OutOfMemoryError bug) {
             log.log(System.Logger.Level.ERROR, "spool " + folder + ": internal error", bug);
         }
+        // Other spools take their room from the same disk, and faster than the checks of each second would show.
+        if (space.hasGrownSinceMeasured()) {
+            measure();
+        }
         warnIfFull();
         afterTask.run();
+    }
+
+    void measure() {
+        space.onDiskMeasured(storage.freeBytes(folder), storage.totalBytes(folder));
     }
 
     /// Logs a warning when the spool becomes full, and a note when half of it is free again. Only after that note
@@ -139,7 +148,7 @@ final class SpoolDisk {
     /// none.
     @Nullable
     String fault() {
-        return Stream.of(writeFault, otherFault, reader.fault)
+        return Stream.of(writeFault, otherFault, reader.fault, space.lacksDisk() ? NEARLY_FULL : null)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

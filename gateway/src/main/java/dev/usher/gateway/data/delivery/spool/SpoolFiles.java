@@ -7,6 +7,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /// Lists and creates the files of spools, which only their owner may read. *Stateless.*
-final class SpoolFiles {
+public final class SpoolFiles {
     /// The most bytes in one read or write call. The JDK copies each call through direct memory, of which Netty
     /// leaves little.
     private static final int CALL_BYTES_MAX = 256 << 10;
@@ -42,6 +43,17 @@ final class SpoolFiles {
     static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder, permissions("rwx------"));
+        }
+    }
+
+    /// Deletes `path` if it is an empty folder that may be deleted, and otherwise does nothing.
+    public static void deleteIfEmptyFolder(Path path) {
+        try {
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(path);
+            }
+        } catch (IOException _) {
+            // It has content, or is a mount point.
         }
     }
 

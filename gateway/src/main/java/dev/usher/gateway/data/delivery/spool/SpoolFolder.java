@@ -6,22 +6,31 @@ import dev.usher.gateway.core.config.listener.ListenerSpool;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolStatus;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// The folder of one listener's spool. It can be read whether or not a gateway uses it: nothing is changed.
+/// The folder of one listener's spool. It can be read whether or not a gateway uses it: no public method changes it.
 ///
 /// @param protocol `tcp` or `udp`
 public record SpoolFolder(Path path, ListenerName listener, String protocol) {
-    private static final Pattern NAME = Pattern.compile("(" + NameSyntax.REGEX + ")\\.(tcp|udp)");
+    private static final Pattern NAME = Pattern.compile("(" + NameSyntax.REGEX + ")\\.(tcp|udp)(\\.\\d{1,2})?");
     private static final String LINK = ".link";
+
+    /// How many gateways with one `data_dir` can have a spool for listeners of the same name.
+    private static final int NAMESAKES_MAX = 99;
 
     /// Returns the folder in which `listener` has its spool, or would have it.
     public static SpoolFolder of(Path dataDir, ListenerSettings listener) {
@@ -36,6 +45,50 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
                 .toAbsolutePath()
                 .normalize();
         return new SpoolFolder(path, spool.listener(), protocol);
+    }
+
+    /// Returns this folder and its numbered namesakes, such as `syslog.tcp.2`, in the order in which a gateway tries
+    /// them: first those with messages, and last those that do not exist.
+    List<SpoolFolder> withNamesakes() {
+        return IntStream.rangeClosed(1, NAMESAKES_MAX)
+                .mapToObj(number -> number == 1 ? path : path.resolveSibling(path.getFileName() + "." + number))
+                .map(each -> new SpoolFolder(each, listener, protocol))
+                .collect(Collectors.groupingBy(SpoolFolder::rank, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private int rank() {
+        try {
+            return !Files.isDirectory(path) ? 2 : SpoolFiles.segments(path).isEmpty() ? 1 : 0;
+        } catch (IOException _) {
+            // The folder belongs to another user.
+            return 3;
+        }
+    }
+
+    /// Returns the folder among this one and its namesakes that belongs to the gateway of `file`, or that it would
+    /// get. It is for commands, which know only that file, and must not act on the spool of a gateway beside it.
+    public SpoolFolder ofGatewayWith(Path file) throws IOException {
+        SpoolFolder unclaimed = null;
+        for (var each : withNamesakes()) {
+            var owner = SpoolOwner.read(each.path);
+            if (owner != null && owner.hasFile(file)) {
+                return each;
+            }
+            if (unclaimed == null && !each.isUsedByOtherThan(file)) {
+                unclaimed = each;
+            }
+        }
+        return Objects.requireNonNullElse(unclaimed, this);
+    }
+
+    /// Whether a running gateway uses this spool whose configuration is not `file`.
+    public boolean isUsedByOtherThan(Path file) throws IOException {
+        var owner = SpoolOwner.read(path);
+        return owner != null && owner.address() != null && owner.hasOtherFileThan(file) && isInUse();
     }
 
     /// Returns the folders of all spools that a gateway with this `data_dir` has had, also those outside it.
@@ -60,12 +113,42 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
     /// configuration no longer names it.
     void register(Path dataDir) throws IOException {
         var root = root(dataDir);
-        var link = root.resolve(
-                "%s.%08x%s".formatted(path.getFileName(), path.toString().hashCode(), LINK));
+        var link = linkIn(dataDir);
         if (!root.equals(path.getParent()) && !Files.isSymbolicLink(link)) {
             SpoolFiles.createFolder(root);
             Files.createSymbolicLink(link, path);
         }
+    }
+
+    private Path linkIn(Path dataDir) {
+        return root(dataDir)
+                .resolve("%s.%08x%s".formatted(path.getFileName(), path.toString().hashCode(), LINK));
+    }
+
+    /// Deletes this spool if it holds no message and no process has it open, and the folder `spool` in `dataDir`
+    /// with the last spool. Files that no spool writes stay, and so do their folders.
+    void deleteIfEmpty(Path dataDir) throws IOException {
+        try (var lock = FileChannel.open(path.resolve(SpoolLocks.FILE_NAME), StandardOpenOption.WRITE)) {
+            if (!SpoolLocks.tryExcludeOthers(lock)) {
+                return;
+            }
+            var status = status(false);
+            if (status.messages() > 0 || status.fault() != null) {
+                return;
+            }
+            for (var name : SpoolFiles.segments(path)) {
+                // The cursor goes after its segment, which would otherwise be replayed after a crash.
+                Files.deleteIfExists(name.file());
+                Files.deleteIfExists(name.cursorFile());
+                Files.deleteIfExists(name.unsyncedFile());
+            }
+            SpoolFiles.list(path).forEach(SpoolFiles::deleteIfEmptyFolder);
+            Files.deleteIfExists(path.resolve(SpoolOwner.FILE_NAME));
+            Files.delete(path.resolve(SpoolLocks.FILE_NAME));
+        }
+        SpoolFiles.deleteIfEmptyFolder(path);
+        Files.deleteIfExists(linkIn(dataDir));
+        SpoolFiles.deleteIfEmptyFolder(root(dataDir));
     }
 
     /// Returns the spool's status from its files alone, with all messages counted as adopted. It reads only the

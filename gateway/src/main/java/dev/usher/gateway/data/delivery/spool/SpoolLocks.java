@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Says which process owns which segments of a spool: the one that has locked the byte of their generation in the file
 /// `lock`. The kernel releases the locks when a process ends, however it ends. *Confined to the spool's thread.*
 final class SpoolLocks {
+    static final String FILE_NAME = "lock";
+
     /// The position of the byte that the process locks which reads the listener's UDP sockets. The bytes of
     /// generations begin after it.
     private static final long SOCKETS = 0;
@@ -65,13 +67,23 @@ final class SpoolLocks {
     /// lose its locks.
     static boolean isInUse(Path folder) throws IOException {
         // With the claim, a gateway that starts just now does not take this process for another gateway.
-        try (var channel = FileChannel.open(folder.resolve("lock"));
+        try (var channel = FileChannel.open(folder.resolve(FILE_NAME));
                 var claim = channel.tryLock(CLAIM, 1, true);
                 var generations = claim == null ? null : channel.tryLock(SOCKETS + 1, Integer.MAX_VALUE, true)) {
             return generations == null;
         } catch (OverlappingFileLockException _) {
             return true;
         } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /// Locks the whole lock file until it is closed, and returns true, unless a process has the spool open or is
+    /// opening it.
+    static boolean tryExcludeOthers(FileChannel lockFile) throws IOException {
+        try {
+            return lockFile.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
             return false;
         }
     }
@@ -104,7 +116,7 @@ final class SpoolLocks {
                 return;
             }
         }
-        throw new IOException(folder.resolve("lock") + " is locked by another program");
+        throw new IOException(folder.resolve(FILE_NAME) + " is locked by another program");
     }
 
     /// Takes all this process's locks again if the lock file was deleted. Locks on a deleted file stop nobody, so a

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery.spool;
 
+import dev.usher.foundation.address.HostAndPort;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -17,8 +18,12 @@ import org.jspecify.annotations.Nullable;
 /// 0043 explains.
 ///
 /// @param file the gateway's configuration file
-public record SpoolOwner(String name, Path dataDir, Path file) {
-    private static final String FILE_NAME = "owner";
+/// @param address the address of the spool's listener, which tells apart the gateways of one folder that have the
+///     same name; null if the operator has chosen the spool's place, or an earlier release has recorded the owner
+public record SpoolOwner(
+        String name, Path dataDir, Path file, @Nullable String address) {
+    private static final String FLAGS = "--listen ";
+    static final String FILE_NAME = "owner";
     private static final int FILE_BYTES_MAX = 64 << 10;
 
     /// Thrown when a spool belongs to another gateway.
@@ -38,19 +43,48 @@ public record SpoolOwner(String name, Path dataDir, Path file) {
         file = file.toAbsolutePath().normalize();
     }
 
+    public SpoolOwner(String name, Path dataDir, Path file) {
+        this(name, dataDir, file, null);
+    }
+
+    /// Returns the owner for a gateway that was started with flags. Its flag `--listen` stands for the file.
+    public static SpoolOwner ofFlags(String name, Path dataDir, String listen) {
+        return new SpoolOwner(name, dataDir, dataDir.resolveSibling(FLAGS + listen));
+    }
+
+    SpoolOwner withListenerAt(HostAndPort listener) {
+        return new SpoolOwner(name, dataDir, file, listener.toString());
+    }
+
+    /// Whether this gateway was started with flags, or from an existing file other than `other`.
+    boolean hasOtherFileThan(Path other) {
+        return !isSame(file, other)
+                && (Files.exists(file) || String.valueOf(file.getFileName()).startsWith(FLAGS));
+    }
+
+    boolean hasFile(Path other) {
+        return isSame(file, other);
+    }
+
     /// Checks that this gateway may use `spool`, as the successor of its recorded owner.
     ///
     /// @param inUse whether another process has the spool open
     /// @throws ForeignSpoolException if the spool belongs to another gateway
     void checkMayUse(Path spool, boolean inUse) throws ForeignSpoolException {
         var recorded = read(spool);
-        if (recorded != null && !(inUse ? takesOverFrom(recorded, spool) : succeeds(recorded, spool))) {
+        if (recorded != null
+                && (standsBeside(recorded) || !(inUse ? takesOverFrom(recorded, spool) : succeeds(recorded, spool)))) {
             throw new ForeignSpoolException(spool, recorded + (inUse ? ", which is running" : ""));
         }
         // Release 0.2.0 records no owner.
         if (recorded == null && inUse && !leadsTo(dataDir, spool)) {
             throw new ForeignSpoolException(spool, "a running gateway with another data_dir");
         }
+    }
+
+    /// Whether `other` has both another file and another address, and so is a second gateway whatever its name.
+    private boolean standsBeside(SpoolOwner other) {
+        return address != null && other.address != null && !address.equals(other.address) && !hasFile(other.file);
     }
 
     /// Whether this gateway may take the spool over from `earlier`, which is still running. It needs the same name
@@ -102,7 +136,7 @@ public record SpoolOwner(String name, Path dataDir, Path file) {
             var file = fields.getProperty("file");
             return name == null || dataDir == null || file == null
                     ? null
-                    : new SpoolOwner(name, Path.of(dataDir), Path.of(file));
+                    : new SpoolOwner(name, Path.of(dataDir), Path.of(file), fields.getProperty("address"));
         } catch (IOException | IllegalArgumentException _) {
             return null;
         }
@@ -122,6 +156,9 @@ public record SpoolOwner(String name, Path dataDir, Path file) {
         fields.setProperty("name", name);
         fields.setProperty("data_dir", dataDir.toString());
         fields.setProperty("file", file.toString());
+        if (address != null) {
+            fields.setProperty("address", address);
+        }
         try (var channel = SpoolFiles.openForWriting(spool.resolve(FILE_NAME))) {
             var text = new StringWriter();
             fields.store(text, null);

@@ -14,11 +14,16 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The Devices that a Director refuses can fill the spool too. So what a target holds in its side queues does not keep
 /// its other Devices out of the reserve.
 ///
+/// The size shrinks to what the disk has room for, so that the spool and its reserve never fill the disk.
+///
 /// *Thread-safe:* the counts are atomic, and only the spool's thread calls [#publish] and [#onDiskMeasured].
 final class SpoolSpace {
     /// How many bytes a listener that ends, as at a shutdown, may write beyond the spool's size, so as not to
-    /// lose what was accepted. The reserve is used only while the disk has more than this free.
-    static final long STOP_BYTES = 256 << 20;
+    /// lose what was accepted. A running spool leaves twice as much of the disk free, and a stop once as much.
+    private static final long STOP_BYTES = 256 << 20;
+
+    /// The divisor of a small disk's size that gives the bytes which are left free in place of [#STOP_BYTES].
+    private static final int SMALL_DISK_SHARE = 10;
 
     private static final int RESERVE_SHARE = 10;
     private static final long RESERVE_BYTES_MAX = 256 << 20;
@@ -26,7 +31,10 @@ final class SpoolSpace {
     /// The least number of segments that fit into the spool's size, and also into its reserve.
     private static final int SEGMENTS_MIN = 16;
 
+    /// The size in force: the configured one, or less if the disk has no room for that.
     volatile long sizeBytes;
+
+    private volatile long configuredBytes;
 
     private final AtomicLong storedBytes = new AtomicLong();
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -37,8 +45,14 @@ final class SpoolSpace {
     /// The byte counts of each target that the listener has had. Guarded by `this`.
     private final List<Target> targets = new ArrayList<>();
 
-    /// The spool's content in bytes at which the disk has just the room left that a shutdown needs.
-    private volatile long diskLimitBytes;
+    /// The most bytes that the disk lets a running spool hold, its reserve included.
+    private volatile long diskLimitBytes = Long.MAX_VALUE;
+
+    /// The most bytes that the disk lets the spool hold when its listener ends.
+    private volatile long diskLimitAtStopBytes = Long.MAX_VALUE;
+
+    /// The stored bytes at the last call of [#onDiskMeasured]. Confined to the spool's thread.
+    private long storedWhenMeasuredBytes;
 
     private volatile ReserveUse reserveUse = new ReserveUse(new Target(), 0, 0);
 
@@ -89,13 +103,35 @@ final class SpoolSpace {
         return diskHasRoom() ? usedReserveBytes() : 0;
     }
 
-    /// Whether the disk has more free room than a shutdown needs, without which the reserve is not used.
+    /// Whether the disk has room for more than the spool holds, without which the reserve is not used.
     private boolean diskHasRoom() {
         return storedBytes.get() + pendingBytes.get() < diskLimitBytes;
     }
 
-    void onDiskMeasured(long freeBytes) {
-        diskLimitBytes = storedBytes.get() + freeBytes - STOP_BYTES;
+    synchronized void resize(long bytes) {
+        configuredBytes = bytes;
+        long room = Math.max(0, diskLimitBytes);
+        sizeBytes = Math.min(bytes, room - Math.min(room / (RESERVE_SHARE + 1), RESERVE_BYTES_MAX));
+    }
+
+    /// Fits the spool's size to its disk.
+    ///
+    /// @param totalBytes the size of the disk; 0 if it is not known, and so sets no limit
+    synchronized void onDiskMeasured(long freeBytes, long totalBytes) {
+        long leftFree = Math.min(STOP_BYTES, totalBytes / SMALL_DISK_SHARE);
+        storedWhenMeasuredBytes = storedBytes.get();
+        diskLimitAtStopBytes = totalBytes == 0 ? Long.MAX_VALUE : storedWhenMeasuredBytes + freeBytes - leftFree;
+        diskLimitBytes = diskLimitAtStopBytes - leftFree;
+        resize(configuredBytes);
+    }
+
+    boolean hasGrownSinceMeasured() {
+        return storedBytes.get() > storedWhenMeasuredBytes;
+    }
+
+    /// Whether the spool is full only because its disk is nearly full.
+    boolean lacksDisk() {
+        return sizeBytes < configuredBytes && occupiedBytes() >= sizeBytes;
     }
 
     private long usedReserveBytes() {
@@ -181,7 +217,10 @@ final class SpoolSpace {
         /// @param closing whether the listener ends, which may exceed the size and the reserve somewhat
         boolean hasRoom(boolean closing) {
             long excess = SpoolSpace.this.heldBytes() - sizeBytes;
-            return excess < 0 || excess < (closing ? STOP_BYTES + usedReserveBytes() : lentBytes()) || fitsReserve(0);
+            long allowed = closing
+                    ? Math.min(STOP_BYTES + usedReserveBytes(), diskLimitAtStopBytes - sizeBytes)
+                    : lentBytes();
+            return excess < 0 || excess < allowed || fitsReserve(0);
         }
 
         /// Whether the reserve takes messages of those Devices of this target that have none in a side queue.

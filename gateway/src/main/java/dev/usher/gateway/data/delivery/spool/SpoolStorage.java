@@ -70,6 +70,11 @@ interface SpoolStorage {
         return folder.toFile().getUsableSpace();
     }
 
+    /// Returns the size of the disk of `folder`; 0 if that is not known.
+    default long totalBytes(Path folder) {
+        return folder.toFile().getTotalSpace();
+    }
+
     /// Returns when `file` was last modified, since the epoch; 0 if that is not known.
     default long modifiedMillis(Path file) {
         return file.toFile().lastModified();

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SpoolSettings;
 import dev.usher.gateway.core.status.MetricSource;
 import dev.usher.gateway.core.status.MetricWriter;
 import dev.usher.gateway.core.status.SpoolStatus;
@@ -13,10 +14,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// All spools of a gateway, also those whose listener is gone. *Thread-safe.*
@@ -28,8 +31,14 @@ public final class Spools implements MetricSource {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Predicate<Spool> isInUse;
+
+    /// The open spools, by the folder that their settings name. A spool may lie in a namesake of that folder.
     private final Map<SpoolFolder, Spool> open = new ConcurrentHashMap<>();
+
     private volatile Map<SpoolFolder, SpoolStatus> orphans = Map.of();
+
+    /// Whether another process uses a spool of this `data_dir`, which becomes an orphan when that process ends.
+    private volatile boolean hasSpoolsOfOthers;
 
     /// Creates the registry of a gateway's spools, without opening any.
     ///
@@ -45,7 +54,7 @@ public final class Spools implements MetricSource {
     /// Opens the spool of `listener`, or returns it if it is open already, as after a reload. Returns null if the
     /// listener has no spool. It blocks.
     ///
-    /// @throws ForeignSpoolException if it belongs to another gateway
+    /// @throws ForeignSpoolException if `spool.dir` names the spool of another gateway
     public synchronized @Nullable Spool open(ListenerSettings listener) throws ForeignSpoolException {
         var settings = listener.protocol().spool();
         if (settings == null) {
@@ -54,12 +63,9 @@ public final class Spools implements MetricSource {
         var folder = SpoolFolder.of(dataDir, listener);
         var spool = open.get(folder);
         if (spool == null) {
-            spool = new Spool(folder, gateway, settings.sizeBytes(), ticker, random);
-            var refusal = spool.refusal();
-            if (refusal != null) {
-                spool.close();
-                throw refusal;
-            }
+            spool = settings.dir() == null
+                    ? openFirstOwn(folder.withNamesakes(), gateway.withListenerAt(listener.address()), settings)
+                    : openFirstOwn(List.of(folder), gateway, settings);
             open.put(folder, spool);
         }
         try {
@@ -68,6 +74,21 @@ public final class Spools implements MetricSource {
             warn(folder.path(), failure);
         }
         return spool;
+    }
+
+    /// Opens the first of `folders` that belongs to no other gateway.
+    private Spool openFirstOwn(List<SpoolFolder> folders, SpoolOwner owner, SpoolSettings settings)
+            throws ForeignSpoolException {
+        ForeignSpoolException refusal = null;
+        for (var folder : folders) {
+            var spool = new Spool(folder, owner, settings.sizeBytes(), ticker, random);
+            refusal = spool.refusal();
+            if (refusal == null) {
+                return spool;
+            }
+            spool.close();
+        }
+        throw Objects.requireNonNull(refusal);
     }
 
     /// Returns the statuses of the spools of all listeners, and of the orphaned spools that are not empty. It does
@@ -86,16 +107,21 @@ public final class Spools implements MetricSource {
     /// Looks for spools that no listener uses and that have messages or a fault, and logs each once. It blocks.
     public synchronized void findOrphans() {
         var found = new HashMap<SpoolFolder, SpoolStatus>();
+        var own = open.values().stream().collect(Collectors.toMap(spool -> spool.folder, spool -> spool));
+        boolean ofOthers = false;
         try {
             for (var folder : SpoolFolder.findAll(dataDir)) {
-                var spool = open.get(folder);
-                if (spool == null || !isInUse.test(spool)) {
+                var spool = own.get(folder);
+                if (spool == null && folder.isInUse()) {
+                    ofOthers = true;
+                } else if (spool == null || !isInUse.test(spool)) {
                     found.put(folder, folder.status(true));
                 }
             }
         } catch (IOException failure) {
             warn(dataDir, failure);
         }
+        hasSpoolsOfOthers = ofOthers;
         found.values().removeIf(status -> status.messages() == 0 && status.fault() == null);
         found.forEach((folder, status) -> {
             if (!orphans.containsKey(folder)) {
@@ -114,7 +140,9 @@ public final class Spools implements MetricSource {
     public List<String> leftBehindBy(List<ListenerSettings> listeners) {
         var kept = listeners.stream()
                 .filter(listener -> listener.protocol().spool() != null)
-                .map(listener -> SpoolFolder.of(dataDir, listener).path().toString())
+                .map(listener -> SpoolFolder.of(dataDir, listener))
+                .map(named -> open.containsKey(named) ? open.get(named).folder : named)
+                .map(folder -> folder.path().toString())
                 .toList();
         return statuses().stream()
                 .filter(spool -> spool.messages() > 0 && !kept.contains(spool.folder()))
@@ -129,21 +157,24 @@ public final class Spools implements MetricSource {
 
     private String whatReplays(SpoolFolder folder) {
         var owner = SpoolOwner.read(folder.path());
-        return owner == null || gateway.succeeds(owner, folder.path())
+        boolean hasNamesake = open.values().stream()
+                .anyMatch(spool -> isInUse.test(spool) && spool.folder.listener().equals(folder.listener()));
+        return owner == null || gateway.succeeds(owner, folder.path()) && (!hasNamesake || owner.hasFile(gateway.file()))
                 ? "a " + folder.protocol() + " listener " + folder.listener() + " with this spool"
                 : "that its owner does, which is " + owner;
     }
 
-    /// Whether [#findOrphans] could give a new result without a reload: there are orphaned spools, or an open spool
-    /// is no longer in use.
+    /// Whether [#findOrphans] could give a new result without a reload: there are orphaned spools or spools of
+    /// other processes, or an open spool is no longer in use.
     public boolean mayHaveOrphans() {
-        return !orphans.isEmpty() || !open.values().stream().allMatch(isInUse);
+        return !orphans.isEmpty() || hasSpoolsOfOthers || !open.values().stream().allMatch(isInUse);
     }
 
-    /// Closes all spools, and blocks until each has written and synced what was appended, for up to 20 s each.
+    /// Closes all spools, and blocks until each has written and synced what was appended, for up to 20 s each. Empty
+    /// spools are deleted.
     public synchronized void close() {
         for (var spool : open.values()) {
-            spool.close();
+            spool.close(() -> deleteIfEmpty(spool.folder));
             long messages = spool.status(false).messages();
             if (messages > 0) {
                 LOG.log(
@@ -154,6 +185,14 @@ public final class Spools implements MetricSource {
             }
         }
         open.clear();
+    }
+
+    private void deleteIfEmpty(SpoolFolder folder) {
+        try {
+            folder.deleteIfEmpty(dataDir);
+        } catch (IOException _) {
+            // The folder cannot be written, which the spool has reported. What stays does no harm.
+        }
     }
 
     private static void warn(Path path, IOException failure) {

@@ -26,7 +26,7 @@ final class SimulatedStorage implements SpoolStorage {
     boolean failsWrites;
     boolean failsSyncs;
 
-    /// Only [#freeBytes] knows of it; writes fail by [#failsWrites] alone.
+    /// Only [#freeBytes] and [#totalBytes] know of it; writes fail by [#failsWrites] alone.
     long capacityBytes = 1L << 50;
 
     private final Path root;
@@ -189,6 +189,11 @@ final class SimulatedStorage implements SpoolStorage {
     public long freeBytes(Path folder) {
         return capacityBytes
                 - files.values().stream().mapToLong(file -> file.cached.length).sum();
+    }
+
+    @Override
+    public long totalBytes(Path folder) {
+        return capacityBytes;
     }
 
     @Override

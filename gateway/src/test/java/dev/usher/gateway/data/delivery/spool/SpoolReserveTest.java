@@ -68,8 +68,8 @@ class SpoolReserveTest {
     @Test
     void theReserveEndsAt256MibAndAStopMayWrite256MibMore() {
         var space = new SpoolSpace();
-        space.sizeBytes = 10_240 * MIB;
-        space.onDiskMeasured(20_000 * MIB);
+        space.resize(10_240 * MIB);
+        space.onDiskMeasured(20_000 * MIB, 20_000 * MIB);
         var down = space.newTarget();
         var neighbour = space.newTarget();
         down.addStored(space.sizeBytes);
@@ -110,25 +110,40 @@ class SpoolReserveTest {
     }
 
     @Test
-    void theReserveLeavesTheDiskTheRoomThatAStopNeeds() {
-        disk.storage.capacityBytes = SIZE + RESERVE / 2 + SpoolSpace.STOP_BYTES;
+    void aDiskThatIsSmallerThanTheSpoolKeepsAFifthFreeAndStillHasAReserve() {
+        disk.storage.capacityBytes = SIZE / 2;
         pass(1100);
-        fill("down");
+        long room = SIZE / 2 * 4 / 5;
 
-        assertThat(fill("neighbour")).isCloseTo(RESERVE / 2, TWO_BATCHES);
+        assertThat(fill("down")).isCloseTo(room * 10 / 11, TWO_BATCHES);
+        assertThat(fill("neighbour")).isCloseTo(room / 11, TWO_BATCHES);
+        assertThat(status().fault()).contains("nearly full");
 
-        disk.storage.capacityBytes += RESERVE;
+        disk.storage.capacityBytes = 2 * SIZE;
         pass(1100);
-        assertThat(fill("neighbour")).isCloseTo(RESERVE, TWO_BATCHES);
+        assertThat(status().fault()).isNull();
+        assertThat(fill("down")).isGreaterThan(SIZE - RESERVE);
     }
 
     @Test
-    void aSmallDiskStillGivesTheWholeSize() {
+    void evenAStopLeavesATenthOfTheDiskFree() {
+        disk.storage.capacityBytes = SIZE / 2;
+        pass(1100);
+
+        for (int i = 0; i < 1000 && queue("down").hasRoom(true); i++) {
+            append("down");
+        }
+
+        assertThat(status().bytes()).isCloseTo(SIZE / 2 * 9 / 10, TWO_BATCHES);
+    }
+
+    @Test
+    void aSmallDiskStillGivesTheWholeSizeAndTheReserve() {
         disk.storage.capacityBytes = 2 * SIZE;
         pass(1100);
 
         assertThat(fill("down")).isCloseTo(SIZE, TWO_BATCHES);
-        assertThat(queue("neighbour").hasRoom(false)).isFalse();
+        assertThat(fill("neighbour")).isCloseTo(RESERVE, TWO_BATCHES);
     }
 
     @Test
