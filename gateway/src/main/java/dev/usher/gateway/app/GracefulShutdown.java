@@ -111,6 +111,11 @@ final class GracefulShutdown {
         hasBegun = true;
         if (!replaced) {
             lostBefore = LostMessages.read(meters);
+            if (settings.notReadyPeriod().isZero()) {
+                // Agents reconnect as soon as responses close their connections. The closing port would reset those
+                // that it has not accepted yet, whereas a closed port refuses them before they have sent anything.
+                listeners.stopListening();
+            }
             dataPlane.beginShutdown(Duration.ZERO);
         }
         LOG.log(
@@ -134,12 +139,14 @@ final class GracefulShutdown {
         boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
         dataPlane.spools().close();
         dataPlane.overview().measureNow();
-        var losses = describe(LostMessages.read(meters).since(lostBefore));
+        var lost = LostMessages.read(meters).since(lostBefore);
+        var losses = describe(lost);
         LOG.log(
                 losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
-                "shutdown complete: {0} requests cut{1}{2}",
+                "shutdown complete: {0} requests cut{1}{2}{3}",
                 cut,
                 losses,
+                describeQuietDevices(sum(lost, Count.NEXT_POSSIBLY_LOST)),
                 disconnected ? "" : ", some connections still open");
     }
 
@@ -212,6 +219,13 @@ final class GracefulShutdown {
                 ? ""
                 : ", %s messages given up (%s lost, %s possibly lost)"
                         .formatted(dropped + unconfirmed, dropped, unconfirmed);
+    }
+
+    private static String describeQuietDevices(long connections) {
+        return connections == 0
+                ? ""
+                : ", %s quiet Devices did not close their connection (the next message of each is possibly lost)"
+                        .formatted(connections);
     }
 
     private static long sum(LostMessages lost, Count outcome) {

@@ -13,13 +13,22 @@ import java.util.Map;
 /// for metrics, so it passes the counts since its last scrape to its successor. *Immutable.*
 public record LostMessages(Map<Counter, Long> counts) {
 
+    private static final List<Count> OUTCOMES =
+            List.of(Count.DROPPED, Count.POSSIBLY_LOST, Count.NEXT_POSSIBLY_LOST, Count.POSSIBLY_DUPLICATED);
+
+    /// The fields that hold the counts. A successor of the previous release fails on an outcome in `lost` that it does
+    /// not know, so [Count#NEXT_POSSIBLY_LOST] has a field of its own.
+    private static final String LOST = "lost";
+
+    private static final String NEXT = "next";
+
     public record Counter(ListenerName listener, Count outcome) {}
 
     /// Reads each listener's counts of these messages since the start of the process.
     public static LostMessages read(GatewayMeters meters) {
         var counts = new HashMap<Counter, Long>();
         meters.messageCounters().forEach((listener, counters) -> {
-            for (var outcome : List.of(Count.DROPPED, Count.POSSIBLY_LOST, Count.POSSIBLY_DUPLICATED)) {
+            for (var outcome : OUTCOMES) {
                 counts.put(new Counter(listener, outcome), counters.total(outcome));
             }
         });
@@ -39,15 +48,16 @@ public record LostMessages(Map<Counter, Long> counts) {
     }
 
     JsonObject toJson() {
-        var lost = new JsonArray();
-        counts.forEach((counter, count) -> lost.add(JsonObject.of(
-                "listener", counter.listener.value(), "outcome", counter.outcome.name(), "count", count)));
-        return JsonObject.of("lost", lost);
+        var json = JsonObject.of(LOST, new JsonArray(), NEXT, new JsonArray());
+        counts.forEach((counter, count) -> json.getJsonArray(counter.outcome == Count.NEXT_POSSIBLY_LOST ? NEXT : LOST)
+                .add(JsonObject.of(
+                        "listener", counter.listener.value(), "outcome", counter.outcome.name(), "count", count)));
+        return json;
     }
 
     static LostMessages of(JsonObject json) {
         var counts = new HashMap<Counter, Long>();
-        var lost = json.getJsonArray("lost", new JsonArray());
+        var lost = json.getJsonArray(LOST, new JsonArray()).copy().addAll(json.getJsonArray(NEXT, new JsonArray()));
         for (int i = 0; i < lost.size(); i++) {
             var entry = lost.getJsonObject(i);
             counts.put(

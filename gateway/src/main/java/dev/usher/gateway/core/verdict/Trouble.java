@@ -66,6 +66,10 @@ public record Trouble(
     /// The code for a message that was cut because its rest never came. Its public code is [#TRUNCATED].
     public static final String MESSAGE_CUT = "message_cut";
 
+    /// The code for the next message of a Device that has written on after a half-close. Its public code is
+    /// [#POSSIBLY_LOST].
+    public static final String CLOSE_IGNORED = "close_ignored";
+
     /// The code for messages that a spool could not write or read. Its public code is [#GIVEN_UP].
     public static final String DISK_FAILED = "disk_failed";
 
@@ -256,6 +260,7 @@ public record Trouble(
             case NO_MEMORY -> RejectionCause.OVERLOADED.code();
             case UPLOAD_CUT -> ABANDONED;
             case MESSAGE_CUT -> TRUNCATED;
+            case CLOSE_IGNORED -> POSSIBLY_LOST;
             case DISK_FAILED -> GIVEN_UP;
             case NO_REQUEST -> RejectionCause.IDLE_TIMEOUT.code();
             case NOT_TLS, SLOW_HANDSHAKE -> RejectionCause.TLS_HANDSHAKE_FAILED.code();

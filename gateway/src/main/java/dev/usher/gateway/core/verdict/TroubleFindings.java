@@ -235,7 +235,7 @@ record TroubleFindings(PairFigures pair, Advice advice) {
             return List.of("redirecting", "redirected");
         }
         return switch (trouble.code()) {
-            case Trouble.POSSIBLY_LOST, Trouble.BINARY_GELF, Trouble.CHANNEL_MOVED ->
+            case Trouble.POSSIBLY_LOST, Trouble.CLOSE_IGNORED, Trouble.BINARY_GELF, Trouble.CHANNEL_MOVED ->
                 List.of("possibly losing", "possibly lost");
             case Trouble.TRUNCATED, Trouble.MESSAGE_CUT -> List.of("cutting", "cut");
             case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");

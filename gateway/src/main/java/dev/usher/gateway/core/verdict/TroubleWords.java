@@ -172,6 +172,11 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         "Read the logs of the gateway and the Directors.",
                         Remedy.TCP_TO_DIRECTORS,
                         Remedy.RESEND);
+            case Trouble.CLOSE_IGNORED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "Devices of %s {ignore|ignored} the half-close that asks them to reconnect",
+                        "Let them check their connection before they write, or send through a local rsyslog.");
             case Trouble.GIVEN_UP ->
                 new TroubleWords(
                         Nature.FINAL,

@@ -12,8 +12,12 @@ public enum Count {
     RELAYED,
     /// Messages that were written again, because the Director that got them first may not have read them.
     POSSIBLY_DUPLICATED,
-    /// Messages that were written to a Director that may not have read them, and were not written again.
+    /// Messages that were written to a Director that may not have read them, and were not written again. The
+    /// metrics add one for each Device that has written on after a half-close until its connection was reset.
     POSSIBLY_LOST,
+    /// One message for each Device that was quiet after a half-close until its connection was reset. Such a Device
+    /// loses its next message only if it does not look at its connection before it writes.
+    NEXT_POSSIBLY_LOST,
     /// Messages that were accepted and then given up undelivered: they reached no Director, or a Director
     /// rejected them for good.
     DROPPED,
@@ -56,5 +60,5 @@ public enum Count {
     /// The counts that say what happened to messages. Do not rename them: their names appear in metrics and in
     /// the protocol of a takeover.
     public static final List<Count> OF_MESSAGES =
-            List.of(RECEIVED, RELAYED, POSSIBLY_DUPLICATED, POSSIBLY_LOST, DROPPED, TRUNCATED);
+            List.of(RECEIVED, RELAYED, POSSIBLY_DUPLICATED, POSSIBLY_LOST, NEXT_POSSIBLY_LOST, DROPPED, TRUNCATED);
 }

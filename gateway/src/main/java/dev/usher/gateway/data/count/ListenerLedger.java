@@ -32,9 +32,9 @@ public final class ListenerLedger {
     /// The totals since this process started. Counts of messages change only under this object's monitor.
     final Totals totals = new Totals();
 
-    /// The counts taken over from the process that this one replaced: what that process had counted since its
-    /// last scrape.
-    private final Totals inherited = new Totals();
+    /// The counts of messages that this process has never received, which are therefore no part of its balance: what
+    /// a replaced process had counted since its last scrape, and what Devices may write to a closed connection.
+    private final Totals outsideBalance = new Totals();
 
     private final ConcurrentHashMap<RejectionCause, LongAdder> rejections = new ConcurrentHashMap<>();
     private final @Nullable Original original;
@@ -103,6 +103,17 @@ public final class ListenerLedger {
             pair.possiblyLost += count == Count.POSSIBLY_LOST ? messages : 0;
             tally.onDropped(trouble, sender, messages);
         }
+    }
+
+    /// Counts the next message of `sender`, which has ignored a half-close, as possibly lost.
+    synchronized void onCloseIgnored(Trouble trouble, IpAddress sender) {
+        outsideBalance.add(Count.POSSIBLY_LOST, 1);
+        tally.onDropped(trouble, sender, 1);
+    }
+
+    /// Counts the next message of a Device that has been quiet since a half-close.
+    void onCloseUnanswered() {
+        outsideBalance.add(Count.NEXT_POSSIBLY_LOST, 1);
     }
 
     synchronized void dropFromMemory(long messages, Trouble trouble, @Nullable IpAddress sender) {
@@ -198,13 +209,13 @@ public final class ListenerLedger {
     /// Adds a count of the process that this one replaced, so that the metrics include it. The ledger and the
     /// incidents of this process are not affected.
     public void inherit(Count count, long messages) {
-        inherited.add(count, messages);
+        outsideBalance.add(count, messages);
     }
 
     /// Returns the total of `count` as the metrics show it, including what was inherited from a replaced
     /// process.
     public long total(Count count) {
-        return totals.of(count) + inherited.of(count);
+        return totals.of(count) + outsideBalance.of(count);
     }
 
     public long rejections(RejectionCause cause) {

@@ -116,6 +116,19 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
         }
     }
 
+    /// Counts the next message of `sender` as possibly lost, because the gateway resets a half-closed connection that
+    /// the Device has kept open.
+    ///
+    /// @param ignored whether the Device has written on after the half-close. Only that is a trouble, because most
+    ///     quiet Devices notice the close before they write.
+    public void onLeftOpen(IpAddress sender, boolean ignored) {
+        if (ignored) {
+            listener.onCloseIgnored(loss(Trouble.CLOSE_IGNORED), sender);
+        } else {
+            listener.onCloseUnanswered();
+        }
+    }
+
     /// Counts messages of an OTLP export that a Director has rejected for good, and blames that Director.
     ///
     /// @param reached whether an earlier attempt may have brought the messages to a Director; they then count

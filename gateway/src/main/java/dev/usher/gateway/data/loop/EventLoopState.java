@@ -162,10 +162,14 @@ public final class EventLoopState {
         relayGroups.add(traffic);
     }
 
-    /// Returns the number of things on this event loop that a shutdown waits for: exchanges, TCP connections,
-    /// UDP sessions, replays of spools, and queues of copies that are not empty yet.
+    /// Returns the number of things on this event loop that a shutdown waits for: exchanges, HTTP connections
+    /// that await a last request, TCP connections, UDP sessions, replays of spools, and queues of copies that are not
+    /// empty yet.
     public int inFlight() {
-        return http.clients.liveExchanges().size() + exchangesAwaitingJwtCheck + sumOverDevices(RelayGroup::inFlight);
+        return http.clients.liveExchanges().size()
+                + http.clients.connectionsAwaitingLastRequest()
+                + exchangesAwaitingJwtCheck
+                + sumOverDevices(RelayGroup::inFlight);
     }
 
     /// Returns the number of HTTP connections that have not sent a request yet, plus the TCP connections that

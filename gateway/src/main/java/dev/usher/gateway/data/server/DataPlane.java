@@ -259,7 +259,8 @@ public final class DataPlane {
         return loops.collect(state -> state.cut(director, cause), Integer::sum);
     }
 
-    /// Handles a Director that health checks find down. If it is silent or unreachable, its exchanges are cut.
+    /// Handles a Director that health checks find down. If it is silent or unreachable, its exchanges are cut,
+    /// except for WebSockets and TCP connections without framing, which are drained.
     /// If it only fails its checks, it may still answer Agents' requests, so only syslog and datagrams are
     /// taken away at once, and its streams are drained.
     public void onDown(DirectorRuntimeState director, DirectorOutage outage) {
@@ -345,14 +346,14 @@ public final class DataPlane {
         process.setStopDeadline(shared.ticker().nanos() + time.toNanos());
     }
 
-    /// Closes the connections of senders as soon as nothing is lost by that: HTTP connections without a request
-    /// in flight, WebSockets, and syslog connections.
+    /// Closes the connections of senders as soon as nothing is lost by that: HTTP connections that are not
+    /// busy, WebSockets, and syslog connections.
     public void closeIdleDownstream() {
         loops.execute(EventLoopState::closeDownstream);
     }
 
-    /// Returns the number of things in flight that a shutdown waits for: exchanges, TCP connections, UDP
-    /// sessions, replays of spools, and queues of copies that are not empty.
+    /// Returns the number of things in flight that a shutdown waits for: exchanges, HTTP connections that await a
+    /// last request, TCP connections, UDP sessions, replays of spools, and queues of copies that are not empty.
     public CompletableFuture<Integer> inFlight() {
         return loops.collect(EventLoopState::inFlight, Integer::sum);
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Drains the endpoints that no operator drains: those of an unhealthy Director, and a Director's former address or
 /// port. WebSockets are asked to reconnect at once, as are TCP connections with `close_tcp`, and the rest is cut after
 /// the drain timeout. An unhealthy Director keeps its requests however long they take, and its streams if it returns.
+/// It also keeps its TCP connections as long as no other Director can serve.
 ///
 /// *Confined to one event loop.*
 public final class EndpointDrains {
@@ -60,9 +61,13 @@ public final class EndpointDrains {
     /// it periodically for each live exchange.
     public void review(RelayedExchange exchange, long nowNanos) {
         var slot = exchange.isLive() ? exchange.slot() : null;
-        var reason =
-                slot == null ? null : update(slot, exchange.authenticated().routed(), /* offRoute= */ false, nowNanos);
-        if (slot == null || reason == null) {
+        if (slot == null) {
+            return;
+        }
+        boolean mayStay = slot.director().isLastResort();
+        var reason = reasonToLeave(slot.endpoint(), exchange.authenticated().routed(), mayStay);
+        slot.setDraining(reason != null, nowNanos);
+        if (reason == null) {
             return;
         }
         if (exchange instanceof WebSocketExchange) {
@@ -79,12 +84,16 @@ public final class EndpointDrains {
     /// before the timeout.
     public void review(ByteRelay relay, RoutedExchange routed, long nowNanos) {
         var slot = relay.slot();
-        var reason = slot == null ? null : update(slot, routed, relay.isOffRoute(), nowNanos);
-        if (slot == null || reason == null) {
+        if (slot == null) {
+            return;
+        }
+        var reason = relay.isOffRoute() ? Reason.REROUTED : reasonToLeave(slot.endpoint(), routed, /* mayStay= */ true);
+        slot.setDraining(reason != null, nowNanos);
+        if (reason == null) {
             return;
         }
         if (isOverdue(slot, nowNanos)) {
-            relay.abort(reason.cause, reason.detail);
+            relay.endDrain(reason.cause, reason.detail);
         } else if (routed.cluster().rebalance().closeTcp() && relay.canReconnect(Duration.ZERO)) {
             relay.askToReconnect();
         }
@@ -96,19 +105,15 @@ public final class EndpointDrains {
         return slot != null && cause.directorFailed() && hasMoved(slot.endpoint());
     }
 
-    /// Begins or ends the drain of `slot`, and returns its reason; null if the exchange may stay.
-    private @Nullable Reason update(InFlightSlot slot, RoutedExchange routed, boolean offRoute, long nowNanos) {
-        var reason = offRoute ? Reason.REROUTED : reasonToLeave(slot.endpoint(), routed);
-        slot.setDraining(reason != null, nowNanos);
-        return reason;
-    }
-
-    private @Nullable Reason reasonToLeave(EndpointHealth endpoint, RoutedExchange routed) {
+    /// Returns why an exchange has to leave `endpoint`; null if it does not.
+    ///
+    /// @param mayStay whether the exchange stays with an unhealthy Director while no other can serve
+    private @Nullable Reason reasonToLeave(EndpointHealth endpoint, RoutedExchange routed, boolean mayStay) {
         if (hasMoved(endpoint)) {
             return Reason.MOVED;
         }
         var director = endpoint.director();
-        return director.checkedHealth() == DirectorHealth.DOWN && (!director.isLastResort() || canAnotherServe(routed))
+        return director.checkedHealth() == DirectorHealth.DOWN && (!mayStay || canAnotherServe(routed))
                 ? Reason.UNHEALTHY
                 : null;
     }

@@ -238,71 +238,58 @@ class ForgottenConnectionIT {
         return accepted;
     }
 
-    @Test
-    void aTcpStreamThatItsDeviceHasEndedArrivesIfThePacketsPassAgain() throws IOException {
+    /// The half-closed stream outlasts `timeouts.response`.
+    @ParameterizedTest
+    @CsvSource({"50, false", "50, true", "2000000, false"})
+    void aTcpStreamArrivesIfThePacketsPassAgain(int lines, boolean endsEarly) throws IOException {
+        var data = "line\n".repeat(lines);
         inNamespace(() -> {
             try (var director = new SocketDirector("a");
-                    var gateway = start("tcp", director.port(), "1s");
+                    var gateway = start("tcp, timeouts: {response: 3s}", director.port(), "1s");
                     var device = Sockets.connect(gateway.port())) {
                 write(device, "first");
                 try (var accepted = director.accept()) {
                     expect(accepted, "first");
 
                     forget(director.port());
-                    write(device, "second");
-                    device.shutdownOutput();
+                    Thread.ofVirtual().start(new FutureTask<>(() -> {
+                        write(device, data);
+                        if (endsEarly) {
+                            device.shutdownOutput();
+                        }
+                        return true;
+                    }));
                     pause(Duration.ofSeconds(20));
+                    assertThat(gateway.logEntries()).isEmpty();
                     firewall.passAll();
 
                     accepted.setSoTimeout((int) PATIENCE.toMillis());
-                    assertThat(Sockets.readToEnd(accepted)).isEqualTo("second");
+                    assertThat(Sockets.read(accepted, data.length()).length()).isEqualTo(data.length());
                 }
             }
         });
     }
 
     @Test
-    void aTcpStreamThatItsDeviceHasEndedFailsIfThePacketsStayDropped() throws IOException {
+    void aWebSocketIsDrainedIfTheHealthChecksFindItsDirectorSilent() throws IOException {
+        var backlog = WebSocketFrames.maskedText("x".repeat(100)).repeat(150_000) + WebSocketFrames.maskedClose(1012);
         inNamespace(() -> {
             try (var director = new SocketDirector("a");
-                    var gateway = start("tcp, timeouts: {response: 20s}", director.port(), "1s");
-                    var device = Sockets.connect(gateway.port())) {
-                device.setSoTimeout((int) PATIENCE.toMillis());
-                write(device, "first");
-                try (var accepted = director.accept()) {
-                    expect(accepted, "first");
+                    var gateway = start("http", director.port(), "10s");
+                    var agent = RawClient.connect(gateway.port());
+                    var accepted = openWebSocket(agent, director)) {
+                forget(director.port());
+                Thread.ofVirtual().start(new FutureTask<>(() -> agent.send(backlog)));
+                pause(Duration.ofSeconds(2));
 
-                    forget(director.port());
-                    write(device, "second");
-                    device.shutdownOutput();
+                gateway.markDown("a", RejectionCause.DIRECTOR_TIMEOUT);
 
-                    Sockets.expectReset(device);
-                    assertGivenUp(gateway, 0);
-                    assertDirectorHasFailedOnce(gateway);
-                }
-            }
-        });
-    }
-
-    /// A Device that sends nothing is left to the probes of TCP keepalive.
-    @ParameterizedTest
-    @CsvSource({"second, 40", "'', 90"})
-    void aTcpStreamIsReset(String sent, int patienceSeconds) throws IOException {
-        inNamespace(() -> {
-            try (var director = new SocketDirector("a");
-                    var gateway = start("tcp", director.port(), "1s");
-                    var device = Sockets.connect(gateway.port())) {
-                device.setSoTimeout(patienceSeconds * 1000);
-                write(device, "first");
-                try (var accepted = director.accept()) {
-                    expect(accepted, "first");
-
-                    forget(director.port());
-                    write(device, sent);
-
-                    Sockets.expectReset(device);
-                    assertGivenUp(gateway, 0);
-                }
+                var closeFrame = WebSocketFrames.close(1012, "director_timeout");
+                assertThat(agent.read(closeFrame.length())).isEqualTo(closeFrame);
+                pause(Duration.ofSeconds(3));
+                firewall.passAll();
+                accepted.setSoTimeout((int) PATIENCE.toMillis());
+                assertThat(Sockets.read(accepted, backlog.length()).length()).isEqualTo(backlog.length());
             }
         });
     }

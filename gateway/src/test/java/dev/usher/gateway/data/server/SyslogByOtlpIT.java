@@ -168,7 +168,7 @@ class SyslogByOtlpIT {
             assertThat(store.texts()).isEqualTo(sent);
             assertThat(Count.OF_MESSAGES)
                     .map(gateway::messages)
-                    .containsExactly(100L, 99L, offered.get() - 100, 0L, 1L, 0L);
+                    .containsExactly(100L, 99L, offered.get() - 100, 0L, 0L, 1L, 0L);
             awaitQuote(gateway, "status_400", "not now");
         }
     }

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
+import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -16,6 +17,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Exchanges in flight while their Director drains, or while the gateway shuts down.
 @Isolated("asserts durations")
@@ -126,6 +129,50 @@ class DrainIT {
             assertThat(client.awaitFrame(Http2FrameTypes.GO_AWAY).errorCode()).isZero();
             release.countDown();
             assertThat(client.response(1).status()).isEqualTo("200");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBusyConnectionIsClosedByItsNextResponseAndAnIdleOneWithoutIt(boolean stops) throws Exception {
+        var options = TestGatewayOptions.with(StubDirector.answering("one")).ticker(new SkippingTicker());
+        try (var gateway = options.start();
+                var idle = RawClient.connect(gateway.port());
+                var busy = RawClient.connect(gateway.port());
+                var pausing = RawClient.connect(gateway.port())) {
+            idle.post("/", "x");
+            gateway.passSilence(Duration.ofSeconds(2));
+            busy.post("/", "x");
+            pausing.post("/", "x");
+            if (stops) {
+                gateway.dataPlane().beginShutdown(Duration.ZERO);
+                gateway.dataPlane().closeIdleDownstream();
+                assertThat(gateway.dataPlane().inFlight().join()).isEqualTo(2);
+            } else {
+                gateway.listener().close(Duration.ofSeconds(30));
+            }
+            assertThat(idle.ended()).isTrue();
+
+            var reply = busy.post("/", "x");
+
+            assertThat(reply.status()).isEqualTo(200);
+            assertThat(reply.field("connection")).isEqualTo("close");
+            gateway.passSilence(Duration.ofSeconds(2));
+            assertThat(pausing.ended()).isTrue();
+        }
+    }
+
+    @Test
+    void aShutdownWaitsForTheRequestThatCrossesItsGoAway() throws Exception {
+        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one")).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "GET", "/", true).response(1);
+
+            gateway.dataPlane().beginShutdown(Duration.ZERO);
+            gateway.dataPlane().closeIdleDownstream();
+
+            assertThat(gateway.dataPlane().inFlight().join()).isOne();
+            assertThat(client.request(3, "GET", "/", true).response(3).status()).isEqualTo("200");
         }
     }
 

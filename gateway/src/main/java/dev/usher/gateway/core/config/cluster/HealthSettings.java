@@ -60,7 +60,7 @@ public record HealthSettings(
             Keys.duration("silence_timeout", "10s", "10ms", "5m")
                     .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
                             + " for `timeout`, is unhealthy. A single connection whose packets stay unacknowledged"
-                            + " for longer is given up."),
+                            + " for longer is given up, unless it relays TCP without framing."),
             Keys.integer("healthy_after", 2, 1, 100)
                     .doc("Successful checks in a row that make a Director healthy again."),
             Keys.integer("unhealthy_after", 2, 1, 100)

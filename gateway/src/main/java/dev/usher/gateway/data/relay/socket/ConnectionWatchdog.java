@@ -20,6 +20,7 @@ public final class ConnectionWatchdog {
 
     private static final System.Logger LOG = System.getLogger(ConnectionWatchdog.class.getName());
     private static final AttributeKey<Watch> WATCH = AttributeKey.valueOf(ConnectionWatchdog.class, "watch");
+    private static final AttributeKey<Boolean> EXEMPT = AttributeKey.valueOf(ConnectionWatchdog.class, "exempt");
 
     /// The shortest time between two readings of a socket that is not multiplexed and awaits no acknowledgement. A
     /// reading is a system call, so the time grows while a connection sends nothing.
@@ -32,6 +33,9 @@ public final class ConnectionWatchdog {
     private static final int KEEPALIVE_IDLE_SECONDS = 30;
 
     private static final int KEEPALIVE_INTERVAL_SECONDS = 3;
+
+    /// The interval for exempt connections. Their probes last as long as Linux repeats data, about 15 minutes.
+    private static final int EXEMPT_KEEPALIVE_INTERVAL_SECONDS = 7;
 
     /// The number of keepalive probes. It is the most that Linux allows, so that the kernel does not give up within
     /// the longest silence timeout.
@@ -101,7 +105,7 @@ public final class ConnectionWatchdog {
         final AcknowledgementWait wait = new AcknowledgementWait();
         long dueNanos;
         boolean hasKeepalive;
-        boolean givenUp;
+        boolean ended;
 
         Watch(EpollSocketChannel socket, Target target, boolean multiplexed, long dueNanos) {
             this.socket = socket;
@@ -122,6 +126,12 @@ public final class ConnectionWatchdog {
         return new Target(name);
     }
 
+    /// Leaves it to the kernel when `channel` is given up. It is for a connection whose bytes nobody can send again.
+    /// The connection still gets keepalive probes, so that firewalls remember it.
+    public static void exempt(Channel channel) {
+        channel.attr(EXEMPT).set(true);
+    }
+
     /// For how long the Director has left repeated packets of a multiplexed connection unanswered; 0 if it has not.
     public static long silentNanos(Channel channel) {
         var watch = channel.attr(WATCH).get();
@@ -135,7 +145,7 @@ public final class ConnectionWatchdog {
             return;
         }
         lastRunNanos = nowNanos;
-        watches.removeIf(watch -> watch.givenUp || !watch.socket.isOpen());
+        watches.removeIf(watch -> watch.ended || !watch.socket.isOpen());
         // A reset runs the handlers of its connection, which may close others.
         for (int i = 0; i < watches.size(); i++) {
             var watch = watches.get(i);
@@ -167,13 +177,16 @@ public final class ConnectionWatchdog {
         return true;
     }
 
-    /// Sets the socket's keepalive intervals, once. Doing so at the first reading and not at the connect spares
-    /// short connections these system calls.
+    /// Sets the socket's keepalive intervals, once, and then ends the watch of an exempt connection. Doing so at the
+    /// first reading and not at the connect spares short connections these system calls.
     private static void startKeepalive(Watch watch) {
-        if (!watch.hasKeepalive) {
+        // A connection with TLS is exempted only after its handshake, which may end after the first reading.
+        watch.ended = watch.socket.hasAttr(EXEMPT);
+        if (!watch.hasKeepalive || watch.ended) {
             watch.hasKeepalive = true;
             var config = watch.socket.config();
-            config.setTcpKeepIntvl(KEEPALIVE_INTERVAL_SECONDS).setTcpKeepCnt(KEEPALIVE_PROBES);
+            config.setTcpKeepIntvl(watch.ended ? EXEMPT_KEEPALIVE_INTERVAL_SECONDS : KEEPALIVE_INTERVAL_SECONDS);
+            config.setTcpKeepCnt(KEEPALIVE_PROBES);
             if (!NamedHostConnections.isOutdated(watch.socket)) {
                 config.setTcpKeepIdle(KEEPALIVE_IDLE_SECONDS);
             }
@@ -184,7 +197,7 @@ public final class ConnectionWatchdog {
     /// close, the kernel would go on sending a request or syslog that the gateway has counted as failed.
     private static void giveUp(Watch watch, long nowNanos) {
         watch.target.warn(nowNanos);
-        watch.givenUp = true;
+        watch.ended = true;
         var config = watch.socket.config().setSoLinger(0);
         watch.socket.pipeline().fireExceptionCaught(new SilentConnectionException());
         if (watch.socket.isOpen() && config.getSoLinger() == 0) {

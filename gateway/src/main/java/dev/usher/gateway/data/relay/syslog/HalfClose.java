@@ -20,6 +20,14 @@ record HalfClose(long startNanos) {
     /// The time after the half-close from which the Device may begin no further message.
     private static final long NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
+    /// A message that arrives this long after the half-close was written when the Device could have noticed it.
+    private static final long CROSSING_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// Whether a Device whose last message arrived at `lastMessageNanos` has written on after the half-close.
+    boolean wasIgnored(long lastMessageNanos) {
+        return lastMessageNanos - startNanos >= CROSSING_NANOS;
+    }
+
     static boolean isSilence(long silentNanos) {
         return silentNanos >= SILENCE_NANOS;
     }

@@ -164,6 +164,15 @@ final class SyslogIntake implements SyslogFramer.Sink {
         };
     }
 
+    /// Counts the Device's next message as possibly lost, because the Device has kept its half-closed connection
+    /// open until the reset.
+    ///
+    /// @param ignored whether the Device has written on after the half-close
+    void onLeftOpen(boolean ignored) {
+        accounting.onLeftOpen(callbacks.source(), ignored);
+        callbacks.onMessagesLost(ignored ? 1 : 0, "the Device ignored the half-close of its connection");
+    }
+
     int uncountedMessages() {
         return uncountedMessages;
     }

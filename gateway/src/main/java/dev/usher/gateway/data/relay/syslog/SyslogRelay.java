@@ -404,11 +404,18 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     private void checkHalfClose(long nowNanos, long silentNanos) {
         boolean inTime = !halfClose.isOver(isClosing() ? lastMessageNanos : nowNanos);
         boolean awaited = inTime && framer.awaitsRest() && !callbacks.isCutWithin(HalfClose.DELIVERY_TIME);
-        if (!awaited && halfClose.isOver(nowNanos)) {
-            summary.detail = "the Device was still sending when its connection was reset; what was not read is lost";
+        if (!awaited && (halfClose.isOver(nowNanos) || HalfClose.isSilence(silentNanos))) {
+            countIfLeftOpen();
             closeInput(false);
-        } else if (!awaited && HalfClose.isSilence(silentNanos)) {
-            closeInput(false);
+        }
+    }
+
+    /// Counts and explains the possible loss if the Device has not answered a half-close. Call it before the reset.
+    private void countIfLeftOpen() {
+        if (input == Input.CLOSING && !deviceEnded) {
+            boolean ignored = halfClose.wasIgnored(lastMessageNanos);
+            intake.onLeftOpen(ignored);
+            summary.onLeftOpen(ignored);
         }
     }
 
@@ -473,6 +480,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public void abort(RejectionCause reason) {
         if (input != Input.CLOSED) {
+            countIfLeftOpen();
             stopReading(false);
         }
         summary.onAborted(reason, spool != null);

@@ -34,6 +34,17 @@ final class SyslogSummary {
         }
     }
 
+    /// Notes that the Device has kept its half-closed connection open until the reset.
+    ///
+    /// @param ignored whether the Device has written on after the half-close
+    void onLeftOpen(boolean ignored) {
+        if (ignored) {
+            detail = "the Device was still sending when its connection was reset; what was not read is lost";
+        } else if (detail == null) {
+            detail = "the Device did not close its connection; its next message is lost unless it notices the reset";
+        }
+    }
+
     void onAborted(RejectionCause reason, boolean hasSpool) {
         cause = reason;
         detail = "messages that no Director had confirmed were " + (hasSpool ? "left to the spool" : "given up");

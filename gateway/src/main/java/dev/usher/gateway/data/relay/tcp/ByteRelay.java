@@ -7,8 +7,8 @@ import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
-import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import dev.usher.gateway.data.relay.socket.SocketErrorText;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// as fast as it can be written.
 ///
 /// The relay knows nothing of the bytes, so it stays with its Director: a drain waits for it until the deadline.
+/// Dropped packets do not end it, because no other Director can take the bytes that it has accepted.
 /// *Confined to one event loop.*
 public final class ByteRelay implements TcpRelay {
     /// A read of this size shows that more has probably arrived, which is then spliced.
@@ -67,8 +68,8 @@ public final class ByteRelay implements TcpRelay {
     private boolean deviceBroken;
     private boolean directorEnded;
 
-    /// Whether the Director has stopped acknowledging the end of the Device's stream, and has sent nothing since.
-    private boolean directorSilent;
+    /// The cause of the outage in which the health checks find the Director silent or unreachable; null outside one.
+    private @Nullable RejectionCause outage;
 
     private boolean lastReadWasFull;
     private boolean ended;
@@ -214,6 +215,7 @@ public final class ByteRelay implements TcpRelay {
         long idleNanos = nowNanos - lastActivityNanos;
         if (director != null) {
             director.slot.setIdle(pending == 0 && idleNanos >= NO_LOAD_NANOS);
+            outage = director.slot.director().passesHealthChecks() ? null : outage;
         }
         if (reconnectByNanos != null
                 && !closedForReconnect
@@ -224,17 +226,25 @@ public final class ByteRelay implements TcpRelay {
             device.endTcpOutput();
             onWritable();
         }
-        boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
-        if (idleNanos >= timeouts.idle().toNanos()
-                || halfClosed && idleNanos >= timeouts.response().toNanos()) {
-            if (directorSilent) {
-                abort(RejectionCause.DIRECTOR_RESET, SilentConnectionException.REASON);
-            } else {
-                abort(RejectionCause.IDLE_TIMEOUT);
-            }
+        if (isTimedOut(idleNanos, pending)) {
+            abort(RejectionCause.IDLE_TIMEOUT);
         } else if (pending > 0 && idleNanos >= STALL_NANOS && callbacks.isMemoryShort()) {
             end(RejectionCause.OVERLOADED, "one side did not read while buffer memory was short");
         }
+    }
+
+    /// Whether the relay has been idle for too long. It is not idle while the kernel repeats packets to the Director,
+    /// for which the kernel has a time limit of its own.
+    private boolean isTimedOut(long idleNanos, long pendingBytes) {
+        boolean halfClosed = (deviceEnded || directorEnded) && pendingBytes == 0;
+        boolean overdue = idleNanos >= timeouts.idle().toNanos()
+                || halfClosed && idleNanos >= timeouts.response().toNanos();
+        return overdue && !isRetransmitting();
+    }
+
+    private boolean isRetransmitting() {
+        var target = connectedDirector();
+        return target != null && target.isRetransmitting();
     }
 
     @Override
@@ -309,10 +319,16 @@ public final class ByteRelay implements TcpRelay {
         return false;
     }
 
+    /// Ends the relay at the deadline of a drain, or gives up its attempt to connect. An open connection outlasts a
+    /// Director that is silent or unreachable, because the network may recover.
     @Override
     public boolean cut(DirectorRuntimeState failed, RejectionCause cause) {
         var side = director;
         if (side == null || !failed.equals(side.slot.director())) {
+            return false;
+        }
+        if (side.connected && cause.directorFailed()) {
+            outage = cause;
             return false;
         }
         if (side.connected) {
@@ -338,11 +354,21 @@ public final class ByteRelay implements TcpRelay {
         abort(cause, null);
     }
 
+    /// Ends the relay at the deadline of a drain for `cause`. If the Director is silent or unreachable, that is
+    /// recorded instead, so that the connection counts as lost.
+    public void endDrain(RejectionCause cause, String detail) {
+        if (outage == null) {
+            abort(cause, detail);
+        } else {
+            abort(outage, DirectorOutage.describeCut(outage));
+        }
+    }
+
     /// Ends the relay at once for `cause`.
     ///
     /// @param detail an explanation for the access log; null for none
-    public void abort(RejectionCause cause, @Nullable String detail) {
-        discardedData |= directorSilent || director != null && director.peer.pendingBytes() > 0;
+    private void abort(RejectionCause cause, @Nullable String detail) {
+        discardedData |= outage != null || isRetransmitting() || director != null && director.peer.pendingBytes() > 0;
         end(cause, detail);
     }
 
@@ -427,6 +453,7 @@ public final class ByteRelay implements TcpRelay {
 
         private void onConnected() {
             connected = true;
+            ConnectionWatchdog.exempt(peer.channel());
             configureReads(peer.channel(), !peer.isPlainAndOpen() || !device.isPlainAndOpen());
             callbacks.onRouted(slot.director());
             callbacks.onEstablished();
@@ -447,7 +474,6 @@ public final class ByteRelay implements TcpRelay {
 
         @Override
         public void onData(ByteBuf data) {
-            directorSilent = false;
             if (deviceBroken || closedForReconnect) {
                 data.release();
                 return;
@@ -479,14 +505,6 @@ public final class ByteRelay implements TcpRelay {
             }
         }
 
-        /// Keeps the connection, because a reset would discard the end of the Device's stream. The relay then
-        /// fails after `timeouts.response`, unless the Director is heard again.
-        @Override
-        public boolean tryKeepSilentConnection() {
-            directorSilent = true;
-            return true;
-        }
-
         @Override
         public void onBroken(Throwable error) {
             if (connected && NetworkErrorDetector.causedByPeer(error)) {
@@ -497,7 +515,7 @@ public final class ByteRelay implements TcpRelay {
         }
     }
 
-    /// Whether the relay was aborted while bytes were still waiting to be written to the Director.
+    /// Whether the relay was aborted while bytes were still on their way to the Director.
     public boolean hasDiscardedData() {
         return discardedData;
     }

@@ -2,10 +2,8 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
-import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
-import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -62,12 +60,6 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
         /// Called when waiting bytes have been written, so that the connection is writable again.
         default void onWritable() {}
-
-        /// Called when the peer no longer acknowledges packets after the output has ended in order. Returns true to
-        /// keep the connection open, so that the output can still arrive. Otherwise the connection breaks.
-        default boolean tryKeepSilentConnection() {
-            return false;
-        }
 
         /// Called when the connection has broken and is closed. It is not called after [TcpPeer#close] or
         /// [TcpPeer#reset].
@@ -172,6 +164,14 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         }
         boolean intact = connected().output.complete() && socket.config().getOption(PENDING_ERROR) == 0;
         return intact ? StreamSocket.Delivery.ACKNOWLEDGED : StreamSocket.Delivery.REJECTED;
+    }
+
+    /// Whether the kernel is repeating packets that the peer has not acknowledged; always false without epoll.
+    public boolean isRetransmitting() {
+        return !closed
+                && channel() instanceof EpollSocketChannel socket
+                && socket.isOpen()
+                && socket.tcpInfo().retransmits() > 0;
     }
 
     /// Whether the gateway itself has closed or reset the connection.
@@ -295,13 +295,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
-        if (error instanceof SilentConnectionException
-                && connected().output.complete()
-                && listener.tryKeepSilentConnection()) {
-            ConnectionWatchdog.keep(channel());
-        } else {
-            fail(error);
-        }
+        fail(error);
     }
 
     /// Whether the connection is open, uses epoll and has no handler such as TLS before this one, so that its bytes

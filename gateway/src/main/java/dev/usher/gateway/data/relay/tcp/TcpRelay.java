@@ -29,9 +29,10 @@ public interface TcpRelay extends TcpPeer.Listener {
     /// Called when the Directors, their states or the route may have changed.
     void onDirectorsChanged();
 
-    /// Breaks off the relay's connections to `director` at once.
+    /// Breaks off the relay's connections to `director` at once. A relay without framing keeps an open connection
+    /// if `cause` is a failure of the Director.
     ///
-    /// @return whether the relay had a connection to that Director
+    /// @return whether a connection was broken off
     boolean cut(DirectorRuntimeState director, RejectionCause cause);
 
     /// Closes the connection of a Device that is no longer allowed. What was accepted before is still delivered if

@@ -5,15 +5,19 @@ import static dev.usher.gateway.testkit.Sockets.readToEnd;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.verdict.Finding.State;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A Device pauses within a message while its listener ends.
+/// A Device pauses within a message, or keeps its connection open, while its listener ends.
 class HalfClosedDeviceIT extends HoldCheckScenario {
     private final SkippingTicker time = new SkippingTicker();
 
@@ -56,6 +60,66 @@ class HalfClosedDeviceIT extends HoldCheckScenario {
             gateway.awaitIdle();
             assertThat(first.lines).containsExactly("<13>a", "<13>b");
             assertThat(advice(gateway)).contains("drain_timeout").doesNotContain("max_size");
+        }
+    }
+
+    @Test
+    void aDeviceThatWritesOnAfterTheHalfCloseHasPossiblyLostAMessage() throws IOException {
+        try (var gateway = start();
+                var device = connect(gateway.port())) {
+            halfClose(gateway, device);
+
+            for (int i = 0; i < 4; i++) {
+                passSteps(gateway, 1);
+                write(device, "<13>b\n");
+            }
+            passSteps(gateway, 8);
+
+            gateway.awaitIdle();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isOne();
+            assertThat(gateway.ledger().received()).isEqualTo(5);
+            assertThat(gateway.ledger().dropped()).isZero();
+            gateway.dataPlane().overview().measureNow();
+            var finding = gateway.dataPlane().overview().findings().getFirst();
+            assertThat(finding.subject().code()).isEqualTo("possibly_lost");
+            assertThat(finding.words().cause()).contains("half-close");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aQuietDeviceRaisesNoAlarmAndIsCountedUnlessItCloses(boolean closes) throws IOException {
+        try (var gateway = start();
+                var device = connect(gateway.port())) {
+            halfClose(gateway, device);
+
+            if (closes) {
+                write(device, "<13>b\n");
+                device.shutdownOutput();
+            } else {
+                passSteps(gateway, 8);
+            }
+
+            gateway.awaitIdle();
+            assertThat(gateway.metrics())
+                    .containsPattern("outcome=\"next_possibly_lost\"[^ ]* " + (closes ? "0" : "1"));
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
+            gateway.dataPlane().overview().measureNow();
+            assertThat(gateway.dataPlane().overview().findings()).noneMatch(each -> each.state() == State.LOSING);
+        }
+    }
+
+    private void halfClose(TestGateway gateway, Socket device) throws IOException {
+        write(device, "<13>a\n");
+        await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
+        gateway.dataPlane().closeIdleDownstream();
+        assertThat(readToEnd(device)).isEmpty();
+    }
+
+    /// Lets time pass in steps so short that the gateway does not take them for a stall of its own.
+    private static void passSteps(TestGateway gateway, int steps) {
+        for (int i = 0; i < steps; i++) {
+            gateway.passSilence(Duration.ofMillis(200));
         }
     }
 

@@ -250,6 +250,35 @@ class ByteRelayIT {
     }
 
     @Test
+    void aStreamStaysWithASilentDirectorUntilAnotherHasBeenAbleToServeForTheDrainTimeout() throws IOException {
+        var options = TestGatewayOptions.with()
+                .director("director-1", first.port())
+                .director("director-2", second.port())
+                .listener("protocol: tcp")
+                .ticker(new SkippingTicker());
+        try (var gateway = options.start()) {
+            gateway.setHealth("director-2", DirectorHealth.DOWN);
+            try (var device = connect(gateway.port());
+                    var director = relaying(device)) {
+                assertThat(gateway.markDown("director-1", RejectionCause.DIRECTOR_TIMEOUT))
+                        .isZero();
+                gateway.passSilence(Duration.ofMinutes(5));
+                gateway.awaitPeriodicRun();
+                gateway.setHealth("director-2", DirectorHealth.UP);
+                gateway.passSilence(Duration.ofSeconds(20));
+                gateway.awaitPeriodicRun();
+                write(device, "still here");
+                expect(director, "still here");
+
+                gateway.passSilence(Duration.ofSeconds(10));
+
+                expectReset(device);
+                assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.DIRECTOR_TIMEOUT);
+            }
+        }
+    }
+
+    @Test
     void aSilentConnectionEnds() throws IOException {
         try (var gateway = gateway(", timeouts: {idle: 1s}").start();
                 var device = connect(gateway.port())) {

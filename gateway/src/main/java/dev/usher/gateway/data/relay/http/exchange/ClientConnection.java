@@ -21,11 +21,17 @@ public interface ClientConnection {
     boolean awaitsFirstRequest();
 
     /// Closes the connection without cutting an exchange. An HTTP/2 client gets a GOAWAY, and its streams may
-    /// finish. An HTTP/1.1 connection is closed only if it is idle now; a busy one relies on
-    /// [AcceptedConnection#closesAfterResponse].
+    /// finish. An HTTP/1.1 connection is closed once it has been idle for a moment, because a busy client may be
+    /// sending its next request just now. That request meets [AcceptedConnection#closesAfterResponse].
     ///
     /// @param cause the cause to record if an HTTP/1.1 connection is closed before its first request
     void closeWhenIdle(RejectionCause cause);
+
+    /// Whether the connection is being closed, and still waits for a request that its client may send before it
+    /// learns of that.
+    default boolean awaitsLastRequest() {
+        return false;
+    }
 
     /// Closes the connection once it has no exchange, so that the client reconnects. It is used while the
     /// listener stays, so a new connection may still send its first request.

@@ -128,6 +128,12 @@ public final class ClientConnections {
                 .count();
     }
 
+    public int connectionsAwaitingLastRequest() {
+        return (int) connections.stream()
+                .filter(registration -> registration.connection.awaitsLastRequest())
+                .count();
+    }
+
     /// A connection's entry in the event loop's list of connections, with its index and whether it is resting.
     public static final class Registration {
 

@@ -76,6 +76,10 @@ public final class DownstreamTimeout {
         cause = expiryCause;
     }
 
+    public long startedNanos() {
+        return startedNanos;
+    }
+
     public long deadlineNanos() {
         return deadlineNanos;
     }

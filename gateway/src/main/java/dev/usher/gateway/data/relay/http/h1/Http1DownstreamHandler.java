@@ -22,6 +22,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// answered, so a client that does not read its responses can send no more. *Confined to one event loop.*
 public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<ByteBuf> implements ClientConnection {
 
+    /// A connection counts as busy for this long after a response. The time is no whole number of seconds, so that a
+    /// close does not meet the request of an Agent that sends every second or every other one.
+    private static final long BUSY_NANOS = Duration.ofMillis(1500).toNanos();
+
     private final ClientConnectionContext context;
     final ClientConnections clients;
     private final Http2EventLoopState http2;
@@ -38,6 +43,9 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     private @Nullable Http1ClientStream stream;
     private DownstreamState state = DownstreamState.HEAD;
     private boolean discardsBeforeTls;
+
+    /// Whether the connection is closed as soon as it is not busy.
+    private boolean closesWhenIdle;
 
     /// Whether the client has disconnected. Uploads that it had sent completely are still served.
     private boolean departed;
@@ -220,12 +228,28 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public void closeWhenIdle(RejectionCause cause) {
-        if (state == DownstreamState.HEAD && input.isEmpty()) {
+        closesWhenIdle = true;
+        wake();
+        if (isIdle()) {
             if (!input.hadRequest()) {
                 context.recordClose(cause);
             }
             linger();
         }
+    }
+
+    @Override
+    public boolean awaitsLastRequest() {
+        return closesWhenIdle && state == DownstreamState.HEAD && input.hadRequest() && wasJustUsed();
+    }
+
+    private boolean isIdle() {
+        return state == DownstreamState.HEAD && input.isEmpty() && !(input.hadRequest() && wasJustUsed());
+    }
+
+    /// Whether the last response has just ended, or the head of a request has just begun. Each starts a timeout.
+    private boolean wasJustUsed() {
+        return context.loop().clock.nanos() - timeout.startedNanos() < BUSY_NANOS;
     }
 
     @Override
@@ -256,9 +280,12 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         if (departed) {
             closeUnlessUploading();
         }
+        if (closesWhenIdle && isIdle()) {
+            linger();
+        }
         var expired = timeout.expired(now, memoryShort && pendingBytes() > 0);
         if (expired == null) {
-            if (state == DownstreamState.HEAD && input.hadRequest() && pendingBytes() == 0) {
+            if (state == DownstreamState.HEAD && input.hadRequest() && pendingBytes() == 0 && !closesWhenIdle) {
                 Objects.requireNonNull(registration).restUntil(timeout.deadlineNanos());
             }
             return;

@@ -393,6 +393,11 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         goAway();
     }
 
+    @Override
+    public boolean awaitsLastRequest() {
+        return goAwayNanos != 0 && !lastGoAwaySent && !closing();
+    }
+
     /// Closes the connection in two steps, so that no request is lost: first the client learns that it should open no
     /// more streams; when it knows that, those it has opened meanwhile are the last ones.
     private void goAway() {

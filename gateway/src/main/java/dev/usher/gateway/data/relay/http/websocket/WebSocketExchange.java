@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.websocket;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
@@ -54,7 +55,10 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     private State state = State.OPEN;
     private boolean directorEnded;
-    private boolean directorSilent;
+
+    /// How the Director was found to be silent, for the access log; null if it was not.
+    private @Nullable String silence;
+
     private long clientDeadlineNanos;
     private long deadlineNanos;
 
@@ -140,10 +144,25 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     @Override
     public void onDirectorSilent() {
-        directorSilent = true;
-        releaseSlotAsFailed(ResponseFailure.DIRECTOR_FAILED, SilentConnectionException.REASON);
+        drainAfterSilence(RejectionCause.DIRECTOR_RESET, SilentConnectionException.REASON);
+    }
+
+    /// Drains the WebSocket if its Director is silent or unreachable, because the messages that were accepted can
+    /// still arrive when the network recovers. Any other cause ends it.
+    @Override
+    public void cut(RejectionCause cause) {
+        if (cause.directorFailed()) {
+            drainAfterSilence(cause, DirectorOutage.describeCut(cause));
+        } else {
+            super.cut(cause);
+        }
+    }
+
+    private void drainAfterSilence(RejectionCause cause, String reason) {
+        silence = silence == null ? reason : silence;
+        releaseSlotAsFailed(ResponseFailure.DIRECTOR_FAILED, reason);
         if (state == State.OPEN) {
-            drain(RejectionCause.DIRECTOR_RESET);
+            drain(cause);
         }
     }
 
@@ -308,9 +327,9 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     private void finish() {
         var closeCause = summary.cause();
-        boolean delivered = !directorSilent && directorFrames.closeFrameSeen() && upstream.pendingBytes() == 0;
-        if (directorSilent) {
-            summary.setDetail(SilentConnectionException.REASON);
+        boolean delivered = silence == null && directorFrames.closeFrameSeen() && upstream.pendingBytes() == 0;
+        if (silence != null) {
+            summary.setDetail(silence);
         } else if (closeCause != null && !delivered && summary.detail() == null) {
             summary.setDetail("the Director did not answer the close frame, and may not have read everything");
         }
