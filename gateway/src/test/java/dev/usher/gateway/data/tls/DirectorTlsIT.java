@@ -204,7 +204,7 @@ class DirectorTlsIT {
         try (var gateway = options.start();
                 var client = RawClient.connect(gateway.port())) {
             assertThat(client.send(REQUEST).readToEnd())
-                    .startsWith("HTTP/1.1 503 ")
+                    .startsWith("HTTP/1.1 " + (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2 ? 502 : 503))
                     .contains(cause.code());
             var entry = gateway.logEntry(0);
             assertThat(entry.cause()).isEqualTo(cause);

@@ -23,13 +23,13 @@ public final class ProxyStatusField {
     }
 
     /// Whether the Director that has sent `response` leads to a loop.
-    public static boolean reportsLoop(HttpHead response) {
+    public static boolean reportsLoop(HeaderFields response) {
         return response.hasField(NAME, LOOP);
     }
 
     /// Whether a limit of another gateway has held the sender back, which says nothing about the room that its
     /// Directors have for other senders. A proxy on the way may have added its own entry to the field.
-    public static boolean reportsLimit(HttpHead response) {
+    public static boolean reportsLimit(HeaderFields response) {
         for (int i = response.indexOf(NAME, 0); i >= 0; i = response.indexOf(NAME, i + 1)) {
             if (reportsLimit(response.value(i))) {
                 return true;
