@@ -13,7 +13,7 @@ DEVICES, BLOCK = 8, 50
 # Messages in a window of a second, and their rate.
 LOADS = {"50,000 a second": (30_000, 50_000), "a burst at full speed": (150_000, float("inf"))}
 WITHOUT_DISK = {
-    "Usher": re.sub(r",\s+spool: {.*?}", "", CONFIGURATIONS["Usher"]),
+    "Usher": re.sub(r"spool: {.*?}", "spool: off", CONFIGURATIONS["Usher"]),
     "HAProxy": """global
   nbthread 1
   maxconn 100

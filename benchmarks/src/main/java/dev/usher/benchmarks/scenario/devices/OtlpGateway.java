@@ -22,13 +22,15 @@ public record OtlpGateway(ChildProcess process, int port) implements AutoCloseab
     /// Starts a gateway that sends syslog on to `directors` by OTLP, and returns when it listens.
     ///
     /// @param memory the Java option that limits its memory, such as `-Xmx256m`
-    public static OtlpGateway start(Path home, Path folder, SpanSinks directors, String memory, boolean spool)
+    /// @param spool the value of `--spool`, with a folder relative to `folder`; empty for the build's default
+    public static OtlpGateway start(Path home, Path folder, SpanSinks directors, String memory, String spool)
             throws IOException, InterruptedException {
         var ports = HeldPorts.reserve(2);
         var command = new ArrayList<>(List.of(
                 "env",
+                "--chdir=" + folder,
                 "JDK_JAVA_OPTIONS=" + memory,
-                home.resolve("gateway/bin/usher").toString(),
+                home.resolve("gateway/bin/usher").toAbsolutePath().toString(),
                 "gateway",
                 "--listen=127.0.0.1:" + ports.getFirst(),
                 "--admin=" + ports.getLast(),
@@ -38,8 +40,8 @@ public record OtlpGateway(ChildProcess process, int port) implements AutoCloseab
                         + directors.ports().stream()
                                 .map(each -> "127.0.0.1:" + each)
                                 .collect(Collectors.joining(","))));
-        if (spool) {
-            command.add("--spool=" + folder.resolve("spool"));
+        if (!spool.isEmpty()) {
+            command.add("--spool=" + spool);
         }
         var gateway = new OtlpGateway(
                 ChildProcess.start(folder, Candidate.USHER, CoreAssignment.PROXY, command), ports.getFirst());

@@ -38,7 +38,7 @@ public final class SyslogOtlp {
     private record Row(String name, int connections, Duration delay, String memory, boolean paced, boolean spool) {
 
         Row(String name, int connections, Duration delay, String memory) {
-            this(name, connections, delay, memory, false, false);
+            this(name, connections, delay, memory, false, true);
         }
 
         static Row ofSlowStores(String name, boolean spool) {
@@ -112,7 +112,7 @@ public final class SyslogOtlp {
         var warmUps = Math.ceilDiv(length.warmUpSeconds(), length.windowSeconds());
         var rounds = new ArrayList<Round>();
         try (var temporary = TemporaryDirectory.create("syslog-otlp");
-                var gateway = OtlpGateway.start(options.home(), temporary.folder(), sink, row.memory, row.spool)) {
+                var gateway = OtlpGateway.start(options.home(), temporary.folder(), sink, row.memory, row.spool ? "" : "off")) {
             while (rounds.size() < warmUps + length.rounds()) {
                 rounds.add(round(row, gateway.process(), gateway.port(), Duration.ofSeconds(length.windowSeconds())));
             }

@@ -196,15 +196,27 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
     /// Returns the finding for a spool that no listener uses.
     ///
     /// @param listeners the settings of all listeners in force
-    static Finding ofOrphan(SpoolBacklog spool, List<ListenerSettings> listeners) {
+    static Finding ofOrphan(SpoolBacklog spool, List<SpoolBacklog> all, List<ListenerSettings> listeners) {
+        var remedy = all.stream().anyMatch(each -> isUsedInPlaceOf(each, spool))
+                ? "start the gateway that the folder's file owner names, or delete that file and restart this gateway"
+                : editThatReplays(spool, listeners);
         var words = new Finding.Words(
                 "no listener replays the spool of " + spool.listener(),
                 content(spool),
-                "To deliver the messages, " + editThatReplays(spool, listeners) + ". To give them up, delete "
-                        + spool.folder() + ".");
+                "To deliver the messages, " + remedy + ". To give them up, delete " + spool.folder() + ".");
         var subject = new Finding.Subject(spool.listener(), List.of(), null, null, null);
         return new Finding(
                 Finding.State.SPOOLING, Finding.Severity.WARNING, subject, words, 0, TrafficUnit.MESSAGES, null);
+    }
+
+    /// Whether a listener has taken `spool` because `orphan`, which lies beside it, belongs to another gateway.
+    private static boolean isUsedInPlaceOf(SpoolBacklog spool, SpoolBacklog orphan) {
+        return spool.state() != SpoolBacklog.State.ORPHANED
+                && spool.listener().equals(orphan.listener())
+                && spool.protocol().equals(orphan.protocol())
+                && Objects.equals(
+                        Path.of(spool.folder()).getParent(),
+                        Path.of(orphan.folder()).getParent());
     }
 
     private static String editThatReplays(SpoolBacklog spool, List<ListenerSettings> listeners) {

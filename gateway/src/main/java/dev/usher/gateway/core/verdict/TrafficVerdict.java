@@ -24,21 +24,21 @@ public final class TrafficVerdict {
     /// Returns the findings that follow from the figures alone, without the listeners' settings and the
     /// findings of the control plane.
     public static List<Finding> of(
-            List<ListenerLastMinute> listeners, List<ClusterFigures> clusters, List<SpoolBacklog> orphans) {
-        return of(listeners, clusters, orphans, List.of(), List.of());
+            List<ListenerLastMinute> listeners, List<ClusterFigures> clusters, List<SpoolBacklog> spools) {
+        return of(listeners, clusters, spools, List.of(), List.of());
     }
 
     /// Returns the findings about one gateway's traffic, worst first. If none needs attention, the first says
     /// that all is delivered.
     ///
-    /// @param orphans the spools without a listener
+    /// @param spools the gateway's spools, also those without a listener
     /// @param settings the listeners' settings in force, so that no advice proposes what is already set
     /// @param upkeep findings that were made elsewhere, such as by the control plane, and are included in the
     ///     result
     public static List<Finding> of(
             List<ListenerLastMinute> listeners,
             List<ClusterFigures> clusters,
-            List<SpoolBacklog> orphans,
+            List<SpoolBacklog> spools,
             List<ListenerSettings> settings,
             List<Finding> upkeep) {
         var findings = new ArrayList<>(upkeep);
@@ -66,9 +66,9 @@ public final class TrafficVerdict {
             }
         }
         findings.addAll(outages.keySet());
-        orphans.stream()
-                .filter(spool -> spool.messages() > 0)
-                .map(spool -> BacklogFindings.ofOrphan(spool, settings))
+        spools.stream()
+                .filter(spool -> spool.state() == SpoolBacklog.State.ORPHANED && spool.messages() > 0)
+                .map(spool -> BacklogFindings.ofOrphan(spool, spools, settings))
                 .forEach(findings::add);
         clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));
         for (var cluster : clusters) {

@@ -144,10 +144,11 @@ public final class OverviewRecorder implements GatewayOverview {
             followed = configuration;
         }
         var used = new HashMap<ListenerName, SpoolBacklog>();
-        var orphans = new ArrayList<SpoolBacklog>();
-        for (var spool : spools.get()) {
+        var backlogs = spools.get();
+        boolean hasOrphans = false;
+        for (var spool : backlogs) {
             if (spool.state() == SpoolBacklog.State.ORPHANED) {
-                orphans.add(spool);
+                hasOrphans = true;
             } else {
                 used.putIfAbsent(spool.listener(), spool);
             }
@@ -155,7 +156,7 @@ public final class OverviewRecorder implements GatewayOverview {
         boolean idle = endStepOfListeners(used);
         tenants.endStep(measuredNanos, idle);
         var notes = upkeep.get();
-        var calmNow = idle && orphans.isEmpty() && areAllDirectorsServing()
+        var calmNow = idle && !hasOrphans && areAllDirectorsServing()
                 ? new Calm(configuration, unusualCloses(), notes)
                 : null;
         atRest = calmNow != null && calmNow.equals(calm) && !findings.getFirst().needsAttention();
@@ -163,7 +164,7 @@ public final class OverviewRecorder implements GatewayOverview {
             var others = Stream.concat(
                     notes.stream(),
                     recorders.values().stream().flatMap(each -> each.framingFindings(configuration.listeners)));
-            findings = TrafficVerdict.of(listeners, clusters(), orphans, configuration.listeners, others.toList());
+            findings = TrafficVerdict.of(listeners, clusters(), backlogs, configuration.listeners, others.toList());
         }
         calm = calmNow;
         observers.forEach(Timers::runAndLogExceptions);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.core.verdict.TrafficVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +52,7 @@ class SpoolsInOneFolderIT {
     }
 
     @Test
-    void theMessagesOfAStoppedGatewayAreReportedAndNotSent() throws IOException {
+    void theMessagesOfAStoppedGatewayAreNotSentUnlessItsOwnerIsDeleted() throws IOException {
         keep("of a\n", start("usher", "a.yaml", 5514));
         stop();
 
@@ -62,6 +64,15 @@ class SpoolsInOneFolderIT {
                 .filteredOn(SpoolStatus::orphaned)
                 .extracting(SpoolStatus::messages)
                 .containsExactly(1L);
+        var backlogs = gateways.getLast().statuses().stream()
+                .map(status -> SpoolBacklog.of(status, status.sizeBytes(), null))
+                .toList();
+        assertThat(TrafficVerdict.of(List.of(), List.of(), backlogs).getFirst().words().nextStep())
+                .contains("delete that file and restart this gateway");
+
+        stop();
+        Files.delete(root.resolve("data/spool/logs.tcp/owner"));
+        assertThat(SpoolStoreIT.replay(start("usher", "b.yaml", 5515))).isEqualTo("of a");
     }
 
     @Test
