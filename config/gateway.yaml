@@ -393,7 +393,7 @@ listeners:
   - name: flows
     # Required for this kind.
     protocol: udp
-    # With 0.0.0.0 or [::], a reply leaves from the address that was asked. Required.
+    # 0.0.0.0 and [::] take both IP versions, and a reply leaves from the address that was asked. Required.
     address: 0.0.0.0:2055
     # A datagram has no token: as_cluster is a mistake if the cluster requires one; then say not_required.
     # Default: as_cluster.
@@ -407,7 +407,8 @@ listeners:
     # session, and one Director gets them all, templates first. Needs session: source. Default: none.
     flow: auto
     # How Directors learn the Device's address: none, proxy_v2 (a header before each datagram), syslog_header (not for
-    # flows) or transparent (needs CAP_NET_ADMIN, and sessions). With none, flow collectors mix exporters up. Default: none.
+    # flows) or transparent (needs CAP_NET_ADMIN, and sessions). With flow it is required, and none suits only a single
+    # exporter. Default: none.
     source_address: transparent
     # Asked of the kernel for each socket, of which there is one for each event loop. Without CAP_NET_ADMIN it grants at
     # most net.core.rmem_max. 64KiB..512MiB. Default: 8MiB.

@@ -86,6 +86,7 @@ final class DataPlaneBuilder {
                 context.timers(),
                 directorEvents::reportDown,
                 clientCertificate);
+        health.setListeners(context.configuration().listeners());
         this.dependencies = new DataPlaneDependencies(
                 context.snapshots(),
                 directorStates,

@@ -348,10 +348,11 @@ final class Gateway {
         }
         data.listeners().replace(next.listeners(), () -> {
             try {
+                data.health().setListeners(next.listeners());
                 control.reconciler.applyConfiguration(next);
                 data.loopGuard().setListeners(next.listeners());
-                data.health().setListeners(next.listeners());
             } catch (RuntimeException e) {
+                data.health().setListeners(previous.listeners());
                 control.reconciler.applyConfiguration(previous);
                 throw e;
             }

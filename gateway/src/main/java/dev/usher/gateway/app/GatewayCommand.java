@@ -176,8 +176,7 @@ final class GatewayCommand extends BaseCommand {
         ClosedRoutes.warnings(
                         loaded.value(), Instant.ofEpochMilli(context().ticker().epochMillis()))
                 .forEach(warning -> err().println("warning: " + warning));
-        var warnings = loaded.warnings().stream().filter(each -> givenFile != null || !GatewayFlags.isNoted(each));
-        return withWarnings(new LoadedConfig<>(loaded.value(), warnings.toList()));
+        return withWarnings(loaded);
     }
 
     private LoadedConfig<GatewayConfiguration> loadWhenSourceFilesSettle(Path file) {

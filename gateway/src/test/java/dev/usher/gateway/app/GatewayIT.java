@@ -16,7 +16,9 @@ import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
+import dev.usher.gateway.testkit.UdpPeer;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.unix.Socket;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -69,7 +71,7 @@ class GatewayIT {
     private final CountDownLatch answer = new CountDownLatch(1);
     private final StubDirector director = StubDirector.answeringAfter(answer, "west-1");
     private final Path folder;
-    private final GatewayConfiguration configuration;
+    private GatewayConfiguration configuration;
     private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
     GatewayIT(@TempDir Path folder) throws IOException {
@@ -221,6 +223,44 @@ class GatewayIT {
                 .hasNoSuppressedExceptions();
 
         assertNothingIsLeft();
+    }
+
+    /// Reaches the method by which Netty opens a socket of one IP version.
+    private static final class Ipv4Socket extends Socket {
+        private Ipv4Socket() {
+            super(newSocketDgram0(false));
+        }
+    }
+
+    @Test
+    void anInheritedUdpSocketOfIpv4GetsOneOfIpv6BesideIt() throws Exception {
+        Epoll.ensureAvailability();
+        var socket = new Ipv4Socket();
+        socket.bind(new InetSocketAddress("0.0.0.0", udpPort));
+        try (var collector = new UdpPeer();
+                var four = new UdpPeer();
+                var six = new UdpPeer("::1", 0)) {
+            var file = Files.writeString(folder.resolve("gateway.yaml"), """
+                    version: 1
+                    gateway: {data_dir: data, shutdown: {ready_delay: 0s}}
+                    admin: {address: "127.0.0.1:0"}
+                    listeners: [{name: in, protocol: udp, address: ":%d", target: {cluster: main}}]
+                    clusters: [{name: main, directors: ["127.0.0.1:%d"]}]
+                    """.formatted(udpPort, collector.port()));
+            configuration = GatewayConfiguration.load(file).value();
+            var address = new ServerSockets.Address(
+                    configuration.listeners().getFirst().address(), true);
+            var gateway = start(new ServerSockets(Map.of(address, List.of(socket.intValue()))), () -> {});
+            try {
+                four.send(new InetSocketAddress("127.0.0.1", udpPort), "four");
+                six.send(new InetSocketAddress("::1", udpPort), "six");
+
+                collector.await(1);
+                assertThat(collector.texts()).containsExactlyInAnyOrder("four", "six");
+            } finally {
+                gateway.stop();
+            }
+        }
     }
 
     @Test

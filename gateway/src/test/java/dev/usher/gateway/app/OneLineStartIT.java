@@ -59,10 +59,10 @@ class OneLineStartIT {
         var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.findFree());
         var director = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.findFree());
         var line =
-                "gateway --protocol udp --health-check none --admin 127.0.0.1:0 --listen 127.0.0.1:%d --to 127.0.0.1:%d --spool %s"
+                "gateway --protocol udp --admin 127.0.0.1:0 --listen 127.0.0.1:%d --to 127.0.0.1:%d --spool %s"
                         .formatted(listener.getPort(), director.getPort(), temporary.resolve("kept"));
         var first = await(usher(OWNER, line), " started;");
-        await(first, "health.check is none");
+        await(first, " is up: ");
         assertThat(first.output()).contains("usher status", "usher console").doesNotContainIgnoringCase("warn");
 
         assertThat(run(NOBODY, "console", 1)).contains("gateway: none found");

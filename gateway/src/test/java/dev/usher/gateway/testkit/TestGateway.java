@@ -132,6 +132,7 @@ public final class TestGateway implements AutoCloseable {
         dataPlane.startLimits(Timers.on(scheduler));
         dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
+            healthMonitor.setListeners(List.of(options.listenerSettings(LISTENER)));
             snapshots.beforePublished(healthMonitor::carryHealthOver);
             snapshots.onPublished(healthMonitor::apply);
         }

@@ -60,6 +60,7 @@ final class RecordedSpools implements AutoCloseable {
         Files.writeString(
                 folder.resolve("gateway.yaml"),
                 Files.readString(folder.resolve("gateway.yaml"))
+                        .replace("flow: auto, spool", "flow: auto, source_address: none, spool")
                         .replace(":8480", ":" + adminPort)
                         .replace(":5514", ":" + syslogPort)
                         .replace(":2055", ":" + ports.findFree())

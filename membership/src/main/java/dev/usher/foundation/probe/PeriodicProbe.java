@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Probes one target at an interval until closed, and keeps its current health.
@@ -114,10 +115,28 @@ public final class PeriodicProbe implements RepeatedCheck {
             periodicProbe.withoutHandshake =
                     new TimedProbe(timeout -> new Probe(plain, timeout, ticker).run(), timeouts, ticker, timers);
         }
+        return periodicProbe.begin(target);
+    }
+
+    /// Starts to probe `target` by `check`, on virtual threads.
+    ///
+    /// @param check runs one check with the given timeout
+    public static PeriodicProbe start(
+            Function<Duration, ProbeResult> check,
+            ProbeTarget target,
+            ProbeTimeouts timeouts,
+            ProbeIntervalAndThresholds schedule,
+            Timers timers,
+            ProbeListener listener) {
+        var probe = new TimedProbe(check, timeouts, Ticker.system(), timers);
+        return new PeriodicProbe(probe, schedule, timers, Thread::startVirtualThread, listener).begin(target);
+    }
+
+    private PeriodicProbe begin(ProbeTarget target) {
         var host = HostLookup.of(target.host());
-        periodicProbe.whileDown = () -> host.onDown(target.port());
-        periodicProbe.checkNow();
-        return periodicProbe;
+        whileDown = () -> host.onDown(target.port());
+        checkNow();
+        return this;
     }
 
     /// Probes now instead of at the next interval, as live traffic has shown a failure. If a probe is

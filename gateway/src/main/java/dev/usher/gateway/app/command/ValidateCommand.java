@@ -76,7 +76,7 @@ public final class ValidateCommand extends BaseCommand {
         if (problems.isEmpty()) {
             for (var listener : configuration.listeners()) {
                 for (var cluster : configuration.clustersNotInFile(listener)) {
-                    err().println("warning: listener " + listener.name() + " has a route to cluster " + cluster
+                    err().println("note: listener " + listener.name() + " has a route to cluster " + cluster
                             + ", which is not in this file: unless the store has it, requests get 503");
                 }
             }

@@ -2,7 +2,6 @@ package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.net.ProcessFiles;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.tls.CertificateLoadException;
@@ -110,23 +109,18 @@ public final class DataPlaneListeners implements AutoCloseable {
     @Override
     public synchronized String toString() {
         return configured.stream()
-                .map(listener -> listener.name() + " on " + listener.address()
-                        + families(listener.address(), listener.protocol() instanceof UdpListenerSettings, hasIpv6()))
+                .map(listener ->
+                        listener.name() + " on " + listener.address() + families(listener.address(), hasIpv6()))
                 .collect(Collectors.joining(", "));
     }
 
-    /// Returns a remark for the log on which IP versions a wildcard address accepts, such as ` (IPv4 only)`. They
-    /// differ between TCP and UDP. The text is empty for any other address.
-    static String families(HostAndPort address, boolean udp, boolean hasIpv6) {
+    /// Returns a remark for the log on which IP versions a wildcard address accepts, such as ` (IPv4 only)`. The text
+    /// is empty for any other address.
+    static String families(HostAndPort address, boolean hasIpv6) {
         if (!address.isWildcard()) {
             return "";
         }
-        if (!hasIpv6) {
-            return " (IPv4 only)";
-        }
-        return udp && !address.host().contains(":")
-                ? " (IPv4 only, [::]:" + address.port() + " takes IPv6 too)"
-                : " (IPv4 and IPv6)";
+        return hasIpv6 ? " (IPv4 and IPv6)" : " (IPv4 only)";
     }
 
     private static boolean hasIpv6() {

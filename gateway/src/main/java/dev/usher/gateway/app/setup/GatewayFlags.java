@@ -59,7 +59,6 @@ public final class GatewayFlags {
             Map.entry("spool.size", "--spool-size"),
             Map.entry("data_dir", "--spool"),
             Map.entry("store.url", "--store"),
-            Map.entry("listeners[0].flow", "--source-address"),
             Map.entry("source_address", "--source-address"));
 
     /// Parses the value of `--director-protocol` in the same way as the configuration file does.
@@ -104,6 +103,13 @@ public final class GatewayFlags {
             description = "How Directors get syslog by TCP: lf (default for UDP senders), octet_counted, nul, or"
                     + " as_received (only for TCP senders, and their default).")
     private @Nullable String directorFraming;
+
+    @Option(
+            names = "--source-address",
+            paramLabel = "MODE",
+            description = "Required with --protocol flow: how Directors learn each exporter's address, transparent or"
+                    + " proxy_v2; or none for a single exporter.")
+    private @Nullable String sourceAddress;
 
     @Option(
             names = "--ingest",
@@ -221,31 +227,14 @@ public final class GatewayFlags {
         return problem.replace("admin.address", "--admin").replace("listeners[0].address", "--listen");
     }
 
-    /// Returns the hints about these flags that are logged at the start, such as a health check that may not
-    /// suit the Directors.
+    /// Returns the hints about these flags that are logged at the start, such as URLs for Directors that
+    /// get no HTTP.
     public List<String> notes() {
         var notes = new ArrayList<>(spool.notes());
-        if (sendsDatagrams() && !pool.hasHealthFlag()) {
-            notes.add("health checks connect by TCP; for Directors with only UDP, give --health-check none");
-        }
-        if (sendsDatagrams() && pool.checksNothing()) {
-            notes.add(
-                    "a closed UDP port takes a Director out; to notice a dead machine too, use --health-port instead");
-        }
         if (relaysSyslogAsItIs() && pool.hasUrls()) {
             notes.add("--to has URLs, but Directors get no HTTP; for OTLP logs, give --director-protocol otlp_http");
         }
-        if (protocol == ListenerKind.FLOW) {
-            notes.add(
-                    "Directors see this gateway's address for all exporters; source_address in a file keeps them apart");
-        }
         return notes;
-    }
-
-    /// Whether [#notes] already covers this warning about the configuration that was generated from the flags.
-    /// No flag could avoid that warning.
-    public static boolean isNoted(ConfigMistake warning) {
-        return warning.path().equals("listeners[0].flow");
     }
 
     private boolean sendsDatagrams() {
@@ -267,6 +256,9 @@ public final class GatewayFlags {
         pool.check();
         spool.check();
         checkDirectorProtocol();
+        if (sourceAddress != null && protocol != ListenerKind.FLOW) {
+            throw new IllegalArgumentException("--protocol: " + service() + " (expected: flow with --source-address)");
+        }
         var forRequests = firstHttpOnlyFlag();
         if (forRequests != null && protocol != ListenerKind.HTTP && protocol != ListenerKind.GRPC) {
             throw new IllegalArgumentException(
@@ -345,6 +337,9 @@ public final class GatewayFlags {
                         });
         if (directorProtocol != null && !sendsDatagrams()) {
             listener.put("director_protocol", directorProtocol.name().toLowerCase(Locale.ROOT));
+        }
+        if (sourceAddress != null) {
+            listener.put("source_address", sourceAddress);
         }
         if (directorFraming != null) {
             listener.put("director_framing", directorFraming);

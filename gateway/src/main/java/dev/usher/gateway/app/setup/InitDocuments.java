@@ -70,6 +70,9 @@ record InitDocuments(
             comments.put(
                     "listeners",
                     "Senders connect to these addresses. With cluster_of, a sender's token or registered Device\nchooses its cluster in the store, so a new cluster needs no change here.\n"
+                            + (flags.usesToken() && flags.syslogAddress == null
+                                    ? ""
+                                    : "The last route of a listener for Devices takes those that are not registered.\n")
                             + ACCESS_LOG_COMMENT);
         }
         return CommentedYaml.format(document(store == null), comments);
@@ -140,7 +143,7 @@ record InitDocuments(
         if (flags.usesToken()) {
             main.put("name", "agents").mergeIn(gateway.routes(clusterOf("token")));
         } else {
-            completeForDevices(flags.sourceAddress == null ? main : main.put("source_address", flags.sourceAddress));
+            completeForDevices(main);
         }
         // A UDP listener would let a Device send without the certificate that --tls-client-ca demands.
         if (gateway.protocol == ListenerKind.SYSLOG && gateway.clientAuthority == null) {
@@ -179,7 +182,14 @@ record InitDocuments(
         if (flags.gateway.protocol != ListenerKind.TCP) {
             listener.put("spool", flags.gateway.spool.settings());
         }
-        return listener.put("target", clusterOf("device").put("service", flags.gateway.service()));
+        var service = flags.gateway.service();
+        var pool = JsonObject.of("target", JsonObject.of("cluster", PoolFlags.NAME.value(), "service", service));
+        if (store == null) {
+            return listener.mergeIn(pool);
+        }
+        // The last route takes the Devices that are not registered.
+        var registered = JsonObject.of("target", clusterOf("device").put("service", service));
+        return listener.put("routes", List.of(registered, pool));
     }
 
     /// Returns the part of a target that chooses its cluster: `cluster_of` with a store, and the pool's name

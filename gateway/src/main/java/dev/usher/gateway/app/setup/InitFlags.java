@@ -48,14 +48,6 @@ final class InitFlags {
     private @Nullable Validity expires;
 
     @Option(
-            names = "--source-address",
-            paramLabel = "MODE",
-            description = "Required with --protocol flow: how Directors learn each exporter's address, transparent or"
-                    + " proxy_v2.")
-    @Nullable
-    String sourceAddress;
-
-    @Option(
             names = "--store",
             paramLabel = "URL",
             description = "Writes the file for several gateways that share this database, as in"
@@ -177,12 +169,6 @@ final class InitFlags {
         boolean hasSpool = syslogAddress != null || gateway.isUdp() || gateway.mayBeSyslog();
         require(hasSpool || !gateway.spool.hasPlace(), wrongProtocol + "syslog, udp or flow with --spool)");
         require(hasSpool || !gateway.spool.hasSize(), wrongProtocol + "syslog, udp or flow with --spool-size)");
-        boolean flow = gateway.protocol == ListenerKind.FLOW;
-        require(sourceAddress == null || flow, wrongProtocol + "flow with --source-address)");
-        require(
-                sourceAddress != null || !flow,
-                "missing: --source-address (expected: transparent or proxy_v2, because collectors mix up the templates"
-                        + " of exporters that all have the gateway's address)");
     }
 
     private static void require(boolean condition, String problem) {

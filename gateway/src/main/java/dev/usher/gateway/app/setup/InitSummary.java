@@ -55,10 +55,6 @@ record InitSummary(
             }
             lines.add("The console is at " + adminUrl() + "/, for " + FirstUserSetup.EMAIL + " with the password in "
                     + InitCommand.PASSWORD + ".");
-            if (!flags.usesToken() || flags.syslogAddress != null) {
-                lines.add("Register each Device before it sends: " + usher
-                        + " create device NAME --type TYPE --address IP --cluster " + PoolFlags.NAME);
-            }
         }
         var sources = flags.gateway.pool.sources;
         lines.add(
@@ -78,10 +74,7 @@ record InitSummary(
     /// effects.
     List<String> notes() {
         var gateway = flags.gateway;
-        var notes = new ArrayList<String>();
-        if (gateway.protocol != ListenerKind.FLOW) {
-            notes.addAll(gateway.notes());
-        }
+        var notes = new ArrayList<>(gateway.notes());
         if (gateway.pool.grpcPort != null) {
             notes.add("OTLP by gRPC goes to port " + gateway.pool.grpcPort + " of the Directors");
         }

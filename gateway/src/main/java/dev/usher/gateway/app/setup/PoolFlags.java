@@ -76,7 +76,7 @@ final class PoolFlags {
     @Option(
             names = "--health-check",
             paramLabel = "KIND",
-            description = "How Directors are checked: tcp (default), http, grpc, or none for collectors with only UDP.")
+            description = "How Directors are checked: tcp (default), http, grpc or none.")
     private @Nullable String healthCheck;
 
     @Option(
@@ -115,11 +115,7 @@ final class PoolFlags {
                 : addresses().stream().anyMatch(address -> address.port() == port);
     }
 
-    boolean hasHealthFlag() {
-        return healthPort != null || healthCheck != null || healthPath != null;
-    }
-
-    boolean checksNothing() {
+    private boolean checksNothing() {
         return healthCheck != null && TypedText.keyword(healthCheck).equals("none");
     }
 

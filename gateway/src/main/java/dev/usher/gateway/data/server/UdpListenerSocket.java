@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The sockets of a UDP listener: one for each event loop, or those that it has inherited. The kernel gives all
@@ -82,7 +83,7 @@ final class UdpListenerSocket implements ListenerSocket {
             var sockets = openAll(
                     descriptors.size(), opened -> EpollUdpSocket.inherit(descriptors.get(opened.size()), bufferBytes));
             warnOfEarlierDrops(listener, sockets);
-            return new UdpListenerSocket(listener, resources, sockets, true);
+            return new UdpListenerSocket(listener, resources, withIpv6(listener, sockets), true);
         }
         var host = InetAddress.getByName(address.host());
         var sockets = openAll(resources.states.size(), opened -> {
@@ -96,6 +97,25 @@ final class UdpListenerSocket implements ListenerSocket {
             var _ = SourceSteering.byAddress(used(listener, sockets));
         }
         return new UdpListenerSocket(listener, resources, sockets, false);
+    }
+
+    /// Returns the `inherited` sockets, and one more for IPv6 if they are a wildcard that takes only IPv4. A bound
+    /// socket cannot change its IP version, and replacing it would lose datagrams.
+    private static List<UdpSocket> withIpv6(ListenerContext listener, List<UdpSocket> inherited) {
+        if (!inherited.stream().map(UdpSocket::localAddress).allMatch(EpollUdpSocket::lacksIpv6)) {
+            return inherited;
+        }
+        var all = new ArrayList<>(inherited);
+        try {
+            all.add(EpollUdpSocket.listenBeside(inherited.getFirst().localAddress(), bufferBytes(listener)));
+        } catch (IOException failure) {
+            LOG.log(
+                    Level.WARNING,
+                    "listener {0} takes only IPv4, as its port cannot be bound for IPv6: {1}",
+                    listener.name,
+                    failure.getMessage());
+        }
+        return all;
     }
 
     private static void requirePortable(ListenerContext listener) throws IOException {
@@ -181,9 +201,17 @@ final class UdpListenerSocket implements ListenerSocket {
     /// otherwise by address and port. It is done at each start, because inherited and shared sockets are still
     /// steered as their last listener needed it.
     private void steer() {
+        // The kernel spreads datagrams only among sockets of one IP version.
+        sockets.stream()
+                .collect(Collectors.groupingBy(UdpSocket::isIpv6))
+                .values()
+                .forEach(this::steer);
+    }
+
+    private void steer(List<UdpSocket> group) {
         if (!steersByAddress(listener)) {
-            SourceSteering.byAddressAndPort(sockets);
-        } else if (!SourceSteering.byAddress(used(listener, sockets))) {
+            SourceSteering.byAddressAndPort(group);
+        } else if (!SourceSteering.byAddress(used(listener, group))) {
             LOG.log(
                     Level.WARNING,
                     "listener {0}: the kernel refused SO_ATTACH_REUSEPORT_CBPF, so what a Device sends from several"

@@ -9,14 +9,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataPlaneListenersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0.0.0.0:514  | false | true  | ' (IPv4 and IPv6)'
-            0.0.0.0:514  | true  | true  | ' (IPv4 only, [::]:514 takes IPv6 too)'
-            [::]:514     | true  | true  | ' (IPv4 and IPv6)'
-            0.0.0.0:514  | false | false | ' (IPv4 only)'
-            10.0.0.1:514 | true  | true  | ''
+            0.0.0.0:514  | true  | ' (IPv4 and IPv6)'
+            [::]:514     | true  | ' (IPv4 and IPv6)'
+            0.0.0.0:514  | false | ' (IPv4 only)'
+            10.0.0.1:514 | true  | ''
             """)
-    void theLogNamesTheIpVersionsOfAWildcard(String address, boolean udp, boolean hasIpv6, String expected) {
-        assertThat(DataPlaneListeners.families(HostAndPort.parse(address), udp, hasIpv6))
+    void theLogNamesTheIpVersionsOfAWildcard(String address, boolean hasIpv6, String expected) {
+        assertThat(DataPlaneListeners.families(HostAndPort.parse(address), hasIpv6))
                 .isEqualTo(expected);
     }
 }

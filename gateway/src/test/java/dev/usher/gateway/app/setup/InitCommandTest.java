@@ -9,6 +9,7 @@ import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.cli.base.CommandEnvironment;
 import dev.usher.gateway.app.cli.base.Terminal;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.Permission;
@@ -116,6 +117,7 @@ class InitCommandTest {
                 "--to 192.0.2.1:514 --allow 0.0.0.0/0,::/0 --protocol udp",
                 "--to 192.0.2.1:2055 --allow 10.0.0.1 --protocol flow --source-address proxy_v2",
                 "--to 192.0.2.1:2055 --allow 10.0.0.1 --protocol flow --source-address transparent",
+                "--to 192.0.2.1:2055 --allow 10.0.0.1 --protocol flow --source-address none",
                 "--to 192.0.2.1:5044 --allow 10.0.0.1 --protocol tcp --listen 5044 --host localhost"
             })
     void whatItWritesIsValidWithoutAWarningAlsoInAnotherPlace(String flags) throws IOException {
@@ -125,7 +127,8 @@ class InitCommandTest {
         var result = usher("validate", folder.resolve("usher.yaml").toString());
 
         assertThat(result.ok()).contains(": valid");
-        assertThat(result.err).isEmpty();
+        assertThat(result.err.lines())
+                .allMatch(line -> flags.contains("STORE") && line.matches("note: .* route to cluster collectors, .*"));
     }
 
     @ParameterizedTest
@@ -140,8 +143,8 @@ class InitCommandTest {
             --to 192.0.2.1:4318 --host localhost --syslog 5514 | missing: --allow
             HTTP --syslog 8443 | --syslog:
             HTTP --protocol tcp | missing: --listen
-            HTTP --protocol flow | missing: --source-address
-            HTTP --protocol flow --source-address none | --source-address
+            HTTP --protocol flow | --source-address: missing
+            HTTP --protocol flow --source-address syslog_header | --source-address: syslog_header
             HTTP --protocol syslog --expires 1y | http or grpc with --expires
             HTTP --to-header Authorization:s3cret | flag: --ingest
             --to 192.0.2.1:1 --host localhost --allow , | --allow: no address
@@ -237,6 +240,19 @@ class InitCommandTest {
                 .containsExactly("syslog-tcp 5514", "syslog-udp 5514");
         assertThat(read("usher.yaml")).contains("director_protocol: otlp_http");
         assertThat(folder.toFile().list()).containsExactly("usher.yaml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--protocol udp", "--syslog 5514", "--protocol tcp --listen 5044"})
+    void withAStoreADeviceThatIsNotRegisteredReachesThePool(String flags) {
+        init(HTTP + " STORE " + flags).ok();
+
+        assertThat(load().listeners())
+                .filteredOn(listener -> !listener.name().toString().equals("agents"))
+                .isNotEmpty()
+                .allSatisfy(listener -> assertThat(listener.routes())
+                        .map(route -> route.matchesEverything() ? route.cluster() : route.clusterOf())
+                        .containsExactly(ClusterOf.DEVICE, PoolFlags.NAME));
     }
 
     @Test

@@ -346,7 +346,8 @@ class CopyIT {
     @Test
     void datagramsAboveARateAreCopiedOnlyForTheirNewTemplates() {
         time.setSpeed(0);
-        var listener = "protocol: udp, flow: ipfix, limits: {messages_per_second_per_source: 1}, ";
+        var listener =
+                "protocol: udp, flow: ipfix, source_address: none, limits: {messages_per_second_per_source: 1}, ";
         try (var a = new UdpPeer();
                 var b = new UdpPeer();
                 var device = new UdpPeer();
@@ -365,7 +366,7 @@ class CopyIT {
 
     @Test
     void aNewCopyOfFlowsBeginsWithTheTemplatesAndADeadOneIsCounted() {
-        var flows = "protocol: udp, flow: ipfix, ";
+        var flows = "protocol: udp, flow: ipfix, source_address: none, ";
         var template = "0100000100080004";
         try (var a = new UdpPeer();
                 var b = new UdpPeer();
@@ -387,7 +388,7 @@ class CopyIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"session: none", "session: source", "flow: ipfix"})
+    @ValueSource(strings = {"session: none", "session: source", "flow: ipfix, source_address: none"})
     void aTargetThatReturnsGetsTheTemplatesButNoBurstOfOldDatagrams(String mode) {
         time.setSpeed(0);
         var template = FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(2, "0100000100080004"));

@@ -207,7 +207,7 @@ class QuietAndFarIT {
                 0, 1, FlowDatagrams.set(2, "0100 0001 0008 0004"), FlowDatagrams.set(256, "c0000201"));
         try (var director = new UdpPeer();
                 var device = new UdpPeer();
-                var gateway = start("udp, flow: auto", false, distance.toUdp(director.port()))) {
+                var gateway = start("udp, flow: auto, source_address: none", false, distance.toUdp(director.port()))) {
             device.send(udpAddressOf(gateway), new String(flow, StandardCharsets.ISO_8859_1));
 
             assertThat(director.await(0).bytes()).isEqualTo(flow);

@@ -29,7 +29,7 @@ public record HealthSettings(
         /// The Director is healthy if `GET path` is answered with 2xx or 3xx.
         HTTP,
         /// The Director is healthy if it accepts a connection. If the checked service has TLS, the
-        /// handshake must succeed too.
+        /// handshake must succeed too. A service that gets only datagrams may refuse the connection.
         TCP,
         /// The Director is healthy if `grpc.health.v1.Health/Check` answers `SERVING`.
         GRPC,
@@ -41,7 +41,8 @@ public record HealthSettings(
             HealthSettings.class,
             Keys.choice("check", CheckKind.HTTP)
                     .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
-                            + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
+                            + " the Director must accept a connection; if the service gets only datagrams, a refusal"
+                            + " passes too, unless its UDP port is closed. With `grpc`, `grpc.health.v1.Health/Check` must"
                             + " return `SERVING`. With `none`, only failures of traffic take a Director out, and"
                             + " sidecars check by `tcp`. In a pool the default is `tcp`, unless `path` is given."),
             Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)

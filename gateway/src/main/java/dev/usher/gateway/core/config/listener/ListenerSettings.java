@@ -182,7 +182,8 @@ public record ListenerSettings(
                 SettingSyntax.LISTEN_ADDRESS
                         .required()
                         .check(ConfigUniquenessChecker::checkUdpAddressFree)
-                        .doc("Where the listener receives datagrams. With `0.0.0.0` or `[::]`, a reply leaves from the"
+                        .doc("Where the listener receives datagrams. `:PORT`, `0.0.0.0` and `[::]` take both IP"
+                                + " versions, and a reply then leaves from the"
                                 + " address that the Device sent to."),
                 tokenKey(EnumSet.of(TokenRequirement.AS_CLUSTER, TokenRequirement.NOT_REQUIRED))
                         .doc("Datagrams carry no token. If the cluster requires tokens, `as_cluster` is a mistake, and"

@@ -62,9 +62,10 @@ public record UdpListenerSettings(
                     .doc("The cache of templates, options templates and options data; only with flow."),
             choice("source_address", List.copyOf(EnumSet.complementOf(EnumSet.of(SourceAddressMode.PROXY_V1))))
                     .orElse(SourceAddressMode.NONE)
+                    .defaultNote("required with `flow`, else `none`")
                     .doc("How Directors learn the Device's address: none, proxy_v2 (a header before each datagram),"
                             + " syslog_header (not for flows) or transparent (needs CAP_NET_ADMIN, and sessions)."
-                            + " With none, flow collectors mix exporters up."),
+                            + " With flow, none suits only a single exporter, as collectors would mix up several."),
             intSize("receive_buffer", DurationAndSizeFormat.format(RECEIVE_BUFFER_DEFAULT), "64KiB", "512MiB")
                     .in("receiveBufferBytes")
                     .doc("The receive buffer that the gateway asks of the kernel for each socket; it has one socket"
@@ -261,12 +262,11 @@ public record UdpListenerSettings(
                     "source_address",
                     "syslog_header (expected: none, proxy_v2 or transparent, as flows are not syslog)");
         }
-        if (sourceAddress == SourceAddressMode.NONE && flow != FlowProtocol.NONE) {
-            values.warning(
-                    "flow",
-                    lowerCaseName(flow)
-                            + " without source_address: collectors see one address for all exporters, and can mix up"
-                            + " their templates and sampling rates (expected: source_address: transparent, or proxy_v2)");
+        if (flow != FlowProtocol.NONE && !values.has("source_address")) {
+            values.mistake(
+                    "source_address",
+                    "missing (expected: transparent or proxy_v2, so that flow collectors can tell exporters apart; or"
+                            + " none for a single exporter)");
         }
         if (sourceAddress == SourceAddressMode.TRANSPARENT && session == SessionMode.NONE) {
             values.mistake(

@@ -190,9 +190,9 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
 
     /// Handles a datagram that the kernel has refused to send. With a spool the datagram is kept and the outlet is
     /// suspended; without one it is dropped. Its size was checked, so the cause may pass: a firewall, a route or a
-    /// lack of memory.
+    /// lack of memory. An empty datagram is never kept, because a socket without epoll can never send it.
     private void onRejected() {
-        if (overflow.isDurable()) {
+        if (overflow.isDurable() && queue.length(0) > 0) {
             outlet.suspend();
         } else {
             drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED);

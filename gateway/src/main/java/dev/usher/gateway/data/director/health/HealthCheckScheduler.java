@@ -24,6 +24,12 @@ interface HealthCheckScheduler {
                     () -> many.getAsBoolean()
                             ? BatchingTimers.EARLY_MAX
                             : check.schedule().interval());
+            var udpTest = check.udpTest();
+            if (udpTest != null) {
+                var probe = new DatagramServiceProbe(check.target(), udpTest);
+                return PeriodicProbe.start(
+                        probe::run, check.target(), check.timeouts(), check.schedule(), batching, listener);
+            }
             return check.probes()
                     ? PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), batching, listener, many)
                     : HostNameCheck.start(check, timers, listener);

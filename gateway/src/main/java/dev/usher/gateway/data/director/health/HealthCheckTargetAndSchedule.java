@@ -9,6 +9,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.health.DatagramServiceProbe.UdpTest;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -19,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// @param tls the TLS settings for checking each service's own port; services without TLS are absent
 /// @param probes whether the check connects to the Director; false with `check: none`, where `target` only names the
 ///     Director
+/// @param udpTest null unless this is the [DatagramServiceProbe]
 record HealthCheckTargetAndSchedule(
         ProbeTarget target,
         ProbeTimeouts timeouts,
         ProbeIntervalAndThresholds schedule,
         Map<ServiceName, HealthCheckTls> tls,
-        boolean probes) {
+        boolean probes,
+        @Nullable UdpTest udpTest) {
 
     /// The check that `cluster` defines for `director`; null when the Director does not have the service to check.
     ///
@@ -57,7 +60,12 @@ record HealthCheckTargetAndSchedule(
                 parameters.interval(), parameters.healthyAfter(), parameters.unhealthyAfter());
         var timeouts = new ProbeTimeouts(parameters.timeout(), parameters.silenceTimeout());
         return new HealthCheckTargetAndSchedule(
-                target, timeouts, schedule, Map.copyOf(tls), parameters.check() != HealthSettings.CheckKind.NONE);
+                target, timeouts, schedule, Map.copyOf(tls), parameters.check() != HealthSettings.CheckKind.NONE, null);
+    }
+
+    /// Returns this check as that of a service which gets only datagrams, or with null as an ordinary one.
+    HealthCheckTargetAndSchedule withUdpTest(@Nullable UdpTest test) {
+        return new HealthCheckTargetAndSchedule(target, timeouts, schedule, tls, probes, test);
     }
 
     /// Whether this check and `other` have the same host and port, so that a result of one holds for the other.
@@ -80,7 +88,8 @@ record HealthCheckTargetAndSchedule(
                         timeouts,
                         schedule,
                         tls,
-                        true);
+                        true,
+                        null);
     }
 
     /// Returns a check that also waits for an answer to the preface of HTTP/2 if this is a TCP check, and otherwise
@@ -88,7 +97,7 @@ record HealthCheckTargetAndSchedule(
     HealthCheckTargetAndSchedule withHttp2Preface() {
         return target instanceof ProbeTarget.Tcp(var host, var port, var ownTls)
                 ? new HealthCheckTargetAndSchedule(
-                        new ProbeTarget.Http2(host, port, ownTls), timeouts, schedule, tls, probes)
+                        new ProbeTarget.Http2(host, port, ownTls), timeouts, schedule, tls, probes, null)
                 : this;
     }
 

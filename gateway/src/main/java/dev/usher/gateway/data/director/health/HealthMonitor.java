@@ -2,6 +2,7 @@ package dev.usher.gateway.data.director.health;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.HealthSettings.CheckKind;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -125,14 +126,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 .toList();
         // Begins the slow start of newcomers, whose first check may pass before any event loop has seen them.
         readers.forEach(reader -> reader.services().values().forEach(service -> service.updateShares(nowNanos)));
-        var present = new HashSet<DirectorRuntimeState>();
-        for (var cluster : snapshot.clusters().values()) {
-            for (var director : cluster.directors()) {
-                var state = directorStates.of(director);
-                present.add(state);
-                updateMonitor(state, cluster, director);
-            }
-        }
+        var present = updateMonitors(snapshot);
         for (var state : monitors.keySet()) {
             if (!present.contains(state)) {
                 stopMonitor(state);
@@ -142,13 +136,28 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         applied = snapshot;
     }
 
-    /// Sets the current listeners, whose protocols decide whether an ejected port is checked by UDP or by TCP. Call
-    /// it at each reload.
-    public void setListeners(List<ListenerSettings> listeners) {
+    /// Sets the current listeners, whose protocols decide whether a port is checked by UDP or by TCP. Call it at the
+    /// start and at each reload, before the snapshot with their routes is published.
+    public synchronized void setListeners(List<ListenerSettings> listeners) {
         dependencies.transports().setListeners(listeners);
+        var _ = updateMonitors(applied);
     }
 
-    private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director) {
+    /// Gives each Director of `snapshot` its check, and returns their states.
+    private Set<DirectorRuntimeState> updateMonitors(ConfigurationSnapshot snapshot) {
+        var traffic = dependencies.transports().trafficOf(snapshot.clusters().keySet());
+        var present = new HashSet<DirectorRuntimeState>();
+        for (var cluster : snapshot.clusters().values()) {
+            for (var director : cluster.directors()) {
+                var state = directorStates.of(director);
+                present.add(state);
+                updateMonitor(state, cluster, director, traffic);
+            }
+        }
+        return present;
+    }
+
+    private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director, ServiceTraffic traffic) {
         boolean servicesMoved = state.retainEndpointsOf(director);
         var check = HealthCheckTargetAndSchedule.checkFor(cluster, director, dependencies.clientCertificate());
         if (check == null) {
@@ -160,6 +169,12 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
             return;
         }
         var monitor = monitors.get(state);
+        if (cluster.health().check() == CheckKind.TCP && cluster.health().port() == null) {
+            boolean gotDatagrams = monitor != null
+                    && monitor.check().hasSameTarget(check)
+                    && monitor.check().udpTest() != null;
+            check = check.withUdpTest(traffic.udpTest(director, check.target().port(), gotDatagrams));
+        }
         if (monitor == null) {
             monitor = DirectorHealthMonitor.start(state, check, dependencies);
         } else if (!monitor.check().equals(check)) {
@@ -273,5 +288,6 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     public synchronized void close() {
         monitors.values().forEach(DirectorHealthMonitor::stop);
         monitors.clear();
+        applied = ConfigurationSnapshot.EMPTY;
     }
 }

@@ -3,8 +3,10 @@ package dev.usher.gateway.data.director.health;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.EndpointHealth.Ejection;
+import java.util.Collection;
 import java.util.List;
 
 /// Says whether an ejected port is checked by UDP or by TCP. That is the protocol which it refused, unless a reload has
@@ -14,6 +16,10 @@ final class ServiceTransports {
 
     void setListeners(List<ListenerSettings> next) {
         listeners = next;
+    }
+
+    ServiceTraffic trafficOf(Collection<ClusterName> clusters) {
+        return new ServiceTraffic(listeners, clusters);
     }
 
     private boolean isUsed(ServiceTarget service, boolean udp) {

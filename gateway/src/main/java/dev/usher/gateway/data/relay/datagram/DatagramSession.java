@@ -97,7 +97,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
                 : null;
         this.exporter = context.settings.flows().protocol() == FlowProtocol.NONE
                 ? null
-                : context.exporters.computeIfAbsent(key.source(), _ -> new FlowExporter(context));
+                : context.exporters.computeIfAbsent(key.source(), address -> new FlowExporter(context, address));
         this.templates = exporter != null && FlowHeader.hasTemplates(key.domain())
                 ? new TemplateReplay(context, prefix, source, exporter.joinDomain(key.domain()))
                 : null;

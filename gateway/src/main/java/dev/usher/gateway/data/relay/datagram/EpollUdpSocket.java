@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -60,19 +61,41 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         }
     }
 
-    /// Opens one of the sockets that share the address of a listener.
+    /// Opens one of the sockets that share the address of a listener. A wildcard takes both IP versions if the machine
+    /// has IPv6, by the same test as for TCP.
     ///
     /// @param first whether this is the first socket of the address. The first allows sharing only after it is
     ///     bound, and so fails if another process has the address, instead of taking a part of that process's
     ///     datagrams.
     public static EpollUdpSocket listen(InetSocketAddress address, boolean first, int receiveBufferBytes)
             throws IOException {
-        return open(address, socket -> {
+        var local = lacksIpv6(address) ? allOfIpv6(address) : address;
+        return open(local, socket -> {
             socket.prepareToListen(receiveBufferBytes);
             socket.setReusePort(!first);
-            socket.bind(address);
+            socket.bind(local);
             socket.setReusePort(true);
         });
+    }
+
+    /// Whether `address` is the wildcard of IPv4, on a machine that has IPv6 too.
+    public static boolean lacksIpv6(InetSocketAddress address) {
+        return address.getAddress() instanceof Inet4Address host && host.isAnyLocalAddress() && isIPv6Preferred();
+    }
+
+    /// Opens a socket that takes only IPv6, at the port of `ipv4Wildcard`.
+    public static EpollUdpSocket listenBeside(InetSocketAddress ipv4Wildcard, int receiveBufferBytes)
+            throws IOException {
+        var local = allOfIpv6(ipv4Wildcard);
+        return open(local, socket -> {
+            socket.prepareToListen(receiveBufferBytes);
+            socket.setIntOpt(LinuxConstants.SOL_IPV6, LinuxConstants.IPV6_V6ONLY, 1);
+            socket.bind(local);
+        });
+    }
+
+    private static InetSocketAddress allOfIpv6(InetSocketAddress address) {
+        return new InetSocketAddress(Inet6Address.ofLiteral("::"), address.getPort());
     }
 
     /// Uses a socket that systemd or another gateway process has bound.

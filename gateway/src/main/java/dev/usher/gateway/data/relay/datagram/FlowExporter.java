@@ -1,9 +1,13 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,9 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// Its collections have at most one entry for each session. *Confined to one event loop,* to which [SourceSteering]
 /// brings all datagrams of the address.
 final class FlowExporter {
+    private static final Logger LOG = System.getLogger(FlowExporter.class.getName());
     private static final int SPOOLED_SESSIONS_MAX = 64;
 
     private final DatagramRelayContext context;
+    private final IpAddress source;
     /// The exporter's sessions, in the order of their last datagrams, so that a replay ends with what the exporter
     /// said last.
     private final SequencedSet<DatagramSession> sessions = new LinkedHashSet<>();
@@ -54,8 +60,9 @@ final class FlowExporter {
         }
     }
 
-    FlowExporter(DatagramRelayContext context) {
+    FlowExporter(DatagramRelayContext context, IpAddress source) {
         this.context = context;
+        this.source = source;
     }
 
     /// Adds a session with templates to the domain `id`, until [#remove], and returns the domain's sequence.
@@ -63,10 +70,18 @@ final class FlowExporter {
         if (domains.isEmpty()) {
             // From now on the hash chooses the Director.
             leave();
+            warnIfMixedUp();
         }
         var domain = domains.computeIfAbsent(id, Domain::new);
         domain.sessions++;
         return domain.sequence;
+    }
+
+    private void warnIfMixedUp() {
+        if (context.settings.sourceAddress() == SourceAddressMode.NONE
+                && context.group.singleExporter.add(source) instanceof String warning) {
+            LOG.log(Level.WARNING, "listener {0}: {1}", context.listener.name(), warning);
+        }
     }
 
     /// Makes `session` the exporter's latest. Call it before a datagram of the session is queued. If the

@@ -18,6 +18,7 @@ final class LinuxConstants {
     static final int UDP_SEGMENT = 103;
 
     static final int SOL_IPV6 = 41;
+    static final int IPV6_V6ONLY = 26;
     static final int IPV6_RECVPKTINFO = 49;
     static final int IPV6_PKTINFO = 50;
     static final int IPV6_TRANSPARENT = 75;

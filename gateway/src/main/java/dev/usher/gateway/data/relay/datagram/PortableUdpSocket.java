@@ -80,7 +80,7 @@ public final class PortableUdpSocket implements UdpSocket {
         selection.sockets.add(this);
     }
 
-    /// Opens the only socket of a listener.
+    /// Opens the only socket of a listener. A wildcard takes both IP versions if the machine has IPv6.
     public static UdpSocket listen(InetSocketAddress address, int receiveBufferBytes) throws IOException {
         return open(address, channel -> askForBuffer(channel.bind(address), receiveBufferBytes));
     }
@@ -93,7 +93,7 @@ public final class PortableUdpSocket implements UdpSocket {
     }
 
     private static UdpSocket open(InetSocketAddress family, Setup setup) throws IOException {
-        var channel = family.getAddress() instanceof Inet6Address
+        var channel = family.getAddress() instanceof Inet6Address || family.getAddress().isAnyLocalAddress()
                 ? DatagramChannel.open()
                 : DatagramChannel.open(StandardProtocolFamily.INET);
         try {

@@ -20,6 +20,7 @@ public final class UdpSocketGroup {
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     final SessionBalance balance = new SessionBalance();
     final SessionPlaces places = new SessionPlaces();
+    final SingleExporterCheck singleExporter = new SingleExporterCheck();
 
     /// The group of each copy target that the listener's routes have named.
     private final Map<CopyTarget, UdpSocketGroup> copies = new ConcurrentHashMap<>();

@@ -129,7 +129,8 @@ class PoolCommandsIT extends CommandFixture {
         assertThat(run(flags + "--discover a.test:1 --response-timeout 5m").ok())
                 .contains("dns: a.test", "response: \"5m\"");
         assertThat(run(flags + "--discover _a._tcp.test --health-port 22").ok()).contains("srv: ", "port: 22");
-        assertThat(run(flags + "--to a:1 --protocol flow --health-check none --spool " + folder)
+        assertThat(run(flags + "--to a:1 --protocol flow").failed(2)).contains("--source-address: missing");
+        assertThat(run(flags + "--to a:1 --protocol flow --source-address none --health-check none --spool " + folder)
                         .ok())
                 .contains("check: none", "spool:", folder.toString());
         Map.of(

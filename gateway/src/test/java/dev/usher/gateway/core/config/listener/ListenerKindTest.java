@@ -16,8 +16,8 @@ class ListenerKindTest {
             syslog | tcp, framing: auto
             Syslog, spool: {size: 2GiB}, director_framing: lf | tcp, framing: auto, spool: {size: 2GiB}, director_framing: lf
             syslog, framing: lf | tcp, framing: lf
-            flow | udp, flow: auto
-            flow, flow: ipfix | udp, flow: ipfix
+            flow, source_address: none | udp, flow: auto, source_address: none
+            flow, flow: ipfix, source_address: none | udp, flow: ipfix, source_address: none
             """)
     void aProtocolMeansInAFileWhatItMeansAsAFlag(String typed, String clean) {
         assertThat(listener(typed)).isEqualTo(listener(clean));
@@ -27,6 +27,7 @@ class ListenerKindTest {
     @CsvSource(delimiter = '|', textBlock = """
             syslog, framing: none | framing: none (expected: lf, octet_counted or auto with protocol: syslog
             flow, flow: none | flow: none (expected: netflow_v9, ipfix, sflow or auto with protocol: flow
+            flow | source_address: missing (expected: transparent or proxy_v2
             netflow | protocol: netflow (expected: http, tcp, udp, grpc, syslog, flow)
             """)
     void aContradictionIsRefused(String typed, String mistake) {

@@ -18,7 +18,8 @@ class UdpListenerSettingsTest {
     @Test
     void exportersMayBeSilentForLongerThanOtherDevices() {
         assertThat(read(TARGET).timeouts().idle()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(read(TARGET + ", flow: auto").timeouts().idle()).isEqualTo(Duration.ofHours(1));
+        assertThat(read(TARGET + ", flow: auto, source_address: none").timeouts().idle())
+                .isEqualTo(Duration.ofHours(1));
     }
 
     @ParameterizedTest
@@ -98,9 +99,10 @@ class UdpListenerSettingsTest {
     }
 
     @Test
-    void flowsWithoutTheirSourceAddressGetAWarning() {
-        assertThat(warnings("flow: auto")).singleElement().asString().contains("flow: auto without source_address");
-        assertThat(warnings("flow: ipfix, source_address: none")).hasSize(1);
+    void flowsNeedAChoiceOfTheSourceAddress() {
+        assertThatThrownBy(() -> read(TARGET + ", flow: auto"))
+                .hasMessageContainingAll("listeners[0].source_address: missing", "transparent", "proxy_v2", "none");
+        assertThat(warnings("flow: ipfix, source_address: none")).isEmpty();
         assertThat(warnings("flow: auto, source_address: transparent")).isEmpty();
         assertThat(warnings("flow: auto, source_address: proxy_v2")).isEmpty();
         assertThat(warnings("flow: none")).isEmpty();

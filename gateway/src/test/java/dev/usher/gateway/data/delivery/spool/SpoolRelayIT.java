@@ -280,7 +280,7 @@ class SpoolRelayIT {
     void templatesFromBeforeTheOutageOutlastARestart() {
         var template = FlowDatagrams.set(2, "0100 0001 0008 0004");
         var data = FlowDatagrams.set(256, "0a000001");
-        try (var gateway = start(UDP + ", flow: ipfix", collector.port())) {
+        try (var gateway = start(UDP + ", flow: ipfix, source_address: none", collector.port())) {
             gateway.setHealth("a", DirectorHealth.UP);
             device.send(gateway, ipfix(0, 1, template));
             collector.await(0);
@@ -288,7 +288,7 @@ class SpoolRelayIT {
             device.send(gateway, ipfix(0, 1, data));
             await("it is spooled", () -> status(gateway).messages() == 1);
         }
-        try (var gateway = start(UDP + ", flow: ipfix", collector.port())) {
+        try (var gateway = start(UDP + ", flow: ipfix, source_address: none", collector.port())) {
             gateway.setHealth("a", DirectorHealth.UP);
             collector.await(2);
             awaitEmpty(gateway);

@@ -36,7 +36,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void theOptionsAndTheFlowsOfEachRouterMeetAtOneDirector() {
-        try (var gateway = both("flow: auto").start()) {
+        try (var gateway = both("flow: auto, source_address: none").start()) {
             for (int i = 1; i <= 30; i++) {
                 var router = peer("127.0.1." + i, 0);
                 router.send(gateway, netflow(2, i, 6, OPTIONS));
@@ -51,7 +51,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void theSubAgentsOfSflowHaveOneDirector() {
-        try (var gateway = both("flow: sflow").start()) {
+        try (var gateway = both("flow: sflow, source_address: none").start()) {
             for (int i = 0; i < 10; i++) {
                 device.send(gateway, HexFormat.of().parseHex("00000005000000010a000001%08x%024x".formatted(i, 0)));
             }
@@ -65,7 +65,7 @@ class FlowExporterIT extends UdpFixture {
     @CsvSource({"127.0.0.1, 127.0.0.1", "[::1], ::1"})
     void theNewDirectorGetsTheOptionsOfQuietDomainsFromAllPortsBeforeTheFlows(String listener, String host) {
         try (var gateway =
-                both("flow: auto, address: '" + listener + ":0'").eventLoops(2).start()) {
+                both("flow: auto, source_address: none, address: '" + listener + ":0'").eventLoops(2).start()) {
             var address = new InetSocketAddress(host, gateway.port());
             IntStream.range(0, 10).forEach(domain -> peer(host, 0).send(address, text(netflow(2, 7, domain, OPTIONS))));
             var lineCard = peer(host, 0);
@@ -84,7 +84,8 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void aNewDomainFollowsAnExporterThatHasMoved() {
-        var options = both("flow: auto").rebalance(new RebalanceSettings(false, 10, Duration.ZERO, Duration.ZERO));
+        var options = both("flow: auto, source_address: none")
+                .rebalance(new RebalanceSettings(false, 10, Duration.ZERO, Duration.ZERO));
         try (var gateway = options.start()) {
             drain(gateway, "a");
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
@@ -101,7 +102,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void flowsDoNotOvertakeOptionsThatWereReadWithThem() {
-        try (var gateway = one("flow: auto").start()) {
+        try (var gateway = one("flow: auto, source_address: none").start()) {
             var sent = List.of(netflow(1, 1, 256, TEMPLATE), netflow(2, 1, 6, OPTIONS), netflow(1, 2, 256, DATA));
 
             whileNotReading(gateway, () -> sent.forEach(datagram -> device.send(gateway, datagram)));
@@ -113,7 +114,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void flowsDoNotOvertakeOptionsThatHaveWaitedWithThem() {
-        try (var gateway = one("flow: auto, timeouts: {queue: 1h}").start()) {
+        try (var gateway = one("flow: auto, source_address: none, timeouts: {queue: 1h}").start()) {
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             IntStream.range(256, 276).forEach(domain -> device.send(gateway, netflow(2, 1, domain, TEMPLATE, DATA)));
@@ -128,7 +129,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void theRateFromBeforeARestartOfTheExporterIsNotReplayed() {
-        try (var gateway = both("flow: auto").start()) {
+        try (var gateway = both("flow: auto, source_address: none").start()) {
             peer("127.0.0.2", 0).send(gateway, netflow(2, 900, 6, OPTIONS_TEMPLATE, set(257, "00000000 0000000a")));
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             awaitArrived(2);
@@ -144,7 +145,7 @@ class FlowExporterIT extends UdpFixture {
     @Test
     @Tag("soak")
     void optionsAreKeptLongerWhileAnyDomainSends() {
-        try (var gateway = both("flow: auto, timeouts: {idle: 2s}").start()) {
+        try (var gateway = both("flow: auto, source_address: none, timeouts: {idle: 2s}").start()) {
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             device.send(gateway, netflow(1, 1, 7, TEMPLATE));
             await("the quiet domain without options has ended", () -> {
@@ -166,7 +167,7 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void refreshesOfNetflowLeaveNoGapInTheSequenceAndHideNone() {
-        try (var gateway = one("flow: auto, templates: {refresh: 100ms}").start()) {
+        try (var gateway = one("flow: auto, source_address: none, templates: {refresh: 100ms}").start()) {
             device.send(gateway, netflow(2, 0, 6, OPTIONS));
             device.send(gateway, netflow(1, 0, 256, TEMPLATE));
             int next = sendUntilRefreshedTwice(gateway);
@@ -182,7 +183,7 @@ class FlowExporterIT extends UdpFixture {
     @Test
     void aQuietDomainOfIpfixIsReplayedWithTheNumberAfterItsLastRecords() {
         var template = set(2, "0100 0001 0008 0004");
-        try (var gateway = both("flow: auto").start()) {
+        try (var gateway = both("flow: auto, source_address: none").start()) {
             device.send(gateway, ipfix(10, 1, template, set(256, "0a000001 0a000002")));
             awaitArrived(1);
 

@@ -34,7 +34,7 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void eachObservationDomainHasASocketOfItsOwn() {
-        try (var gateway = one("flow: auto").start()) {
+        try (var gateway = one("flow: auto, source_address: none").start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
             router.send(gateway, ipfix(0, 2, CHANGED));
             router.send(gateway, netflow(0, 0, 1));
@@ -64,7 +64,7 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void aRestartedDirectorGetsTheTemplateThatHoldsForTheDataThatHasWaited() {
-        try (var gateway = one("flow: ipfix, timeouts: {queue: 1h}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, timeouts: {queue: 1h}").start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
             a.await(0);
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
@@ -83,7 +83,7 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void templatesAreRepeatedForADirectorWhoseRestartWentUnnoticed() {
-        try (var gateway = one("flow: ipfix, templates: {refresh: 100ms}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, templates: {refresh: 100ms}").start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
 
             await("the template comes again", () -> {
@@ -96,11 +96,11 @@ class FlowRelayIT extends UdpFixture {
     /// A new gateway has no templates to replay; only the Director that had the exporter before can decode its data.
     @Test
     void everyGatewaySendsAnExporterToTheSameDirectorWhateverComesFirst() {
-        try (var gateway = both("flow: ipfix").start()) {
+        try (var gateway = both("flow: ipfix, source_address: none").start()) {
             exportFrom(gateway, EXPORTERS, 1);
         }
         var atA = a.texts();
-        try (var gateway = both("flow: ipfix").start()) {
+        try (var gateway = both("flow: ipfix, source_address: none").start()) {
             exportFrom(gateway, EXPORTERS.reversed(), 2);
         }
 
@@ -110,7 +110,7 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void anExporterWaitsForTheFirstHealthCheckOfItsDirector() {
-        try (var gateway = both("flow: ipfix").healthUnknown().start()) {
+        try (var gateway = both("flow: ipfix, source_address: none").healthUnknown().start()) {
             gateway.setHealth("a", DirectorHealth.UP);
             router.send(gateway, ipfix(0, 1, DATA));
             await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
@@ -124,7 +124,8 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void anExporterReturnsToItsDirectorAfterADrain() {
-        var options = both("flow: ipfix").rebalance(new RebalanceSettings(true, 10, Duration.ZERO, Duration.ZERO));
+        var options = both("flow: ipfix, source_address: none")
+                .rebalance(new RebalanceSettings(true, 10, Duration.ZERO, Duration.ZERO));
         try (var gateway = options.start()) {
             drain(gateway, "b");
             router.send(gateway, ipfix(0, 1, TEMPLATE));
@@ -147,7 +148,7 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void anotherProtocolIsRefused() {
-        try (var gateway = one("flow: netflow_v9").start()) {
+        try (var gateway = one("flow: netflow_v9, source_address: none").start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
             router.send(gateway, "");
 

@@ -55,8 +55,19 @@ class PortableUdpIT extends UdpFixture {
     }
 
     @Test
+    void aPortAloneTakesBothIpVersions() {
+        try (var gateway = one("address: ':0', source_address: syslog_header").start()) {
+            device.send(gateway, "<13>1 - host app - - - four");
+            peer("::1", 0).send(new InetSocketAddress("::1", gateway.port()), "<13>1 - host app - - - six");
+
+            assertThat(a.await(0).text()).contains("\"127.0.0.2\"", "four");
+            assertThat(a.await(1).text()).contains("\"::1\"", "six");
+        }
+    }
+
+    @Test
     void aClosedPortIsEjected() {
-        try (var gateway = both("session: source").start()) {
+        try (var gateway = both("session: source, spool: off").start()) {
             device.send(gateway, "before");
             a.await(0);
             int port = a.port();

@@ -27,7 +27,7 @@ class UdpAbuseIT extends UdpFixture {
     void templatesAreForgottenBeforeTheyReachAThirdDirector() {
         var directors = new HashMap<>(Map.of("a", a, "b", b));
         directors.put("c", peer("127.0.0.1", 0));
-        var options = both("flow: ipfix").director("c", directors.get("c").port());
+        var options = both("flow: ipfix, source_address: none").director("c", directors.get("c").port());
         try (var gateway = options.start()) {
             for (int i = 0; i < 2; i++) {
                 device.send(gateway, ipfix(0, 1, i == 0 ? TEMPLATE : DATA));
@@ -56,7 +56,7 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void oneSourceCannotFillTheMemoryForTemplates() {
-        try (var gateway = one("flow: ipfix, templates: {size: 1MiB}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, templates: {size: 1MiB}").start()) {
             var large = set(2, "0100 0800" + "00080004".repeat(2048));
             for (int domain = 0; domain < 70; domain++) {
                 device.send(gateway, ipfix(0, domain, large));
@@ -73,7 +73,7 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void provisionalSessionsOfASourceGiveWayToItsNewOne() {
-        try (var gateway = one("flow: ipfix, limits: {sessions_per_source: 2}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions_per_source: 2}").start()) {
             peer("127.0.0.3", 0).send(gateway, ipfix(0, 0));
             a.await(0);
             IntStream.range(0, 5).forEach(domain -> device.send(gateway, ipfix(0, domain)));
@@ -88,7 +88,7 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void silentProvisionalSessionsEndOnlyWhileALimitIsNearlyReached() {
-        try (var gateway = one("flow: ipfix, limits: {sessions: 10}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions: 10}").start()) {
             IntStream.range(0, 10).forEach(domain -> device.send(gateway, ipfix(0, domain)));
             a.await(9);
 

@@ -130,7 +130,7 @@ class UdpManyLoopsIT extends UdpFixture {
 
     @Test
     void theOldestProvisionalSessionGivesWayOnAnyLoop() {
-        try (var gateway = start(one("flow: ipfix, limits: {sessions: 2}"), 16)) {
+        try (var gateway = start(one("flow: ipfix, source_address: none, limits: {sessions: 2}"), 16)) {
             var devices = devices(10);
             for (int i = 0; i < devices.size(); i++) {
                 devices.get(i).send(gateway, ipfix(0, 1));
@@ -148,7 +148,7 @@ class UdpManyLoopsIT extends UdpFixture {
     void copiesKeepToTheLimitOfSessions() {
         var cluster = "{name: %s, type: pool, health: {check: none},"
                 + " directors: [{name: %<s, address: 127.0.0.1, services: {udp: %d}}]}";
-        var options = one("flow: ipfix, limits: {sessions: 2},"
+        var options = one("flow: ipfix, source_address: none, limits: {sessions: 2},"
                         + " target: {cluster: a, service: udp, copy_to: {cluster: b, service: udp}}")
                 .clusters("[" + cluster.formatted("a", a.port()) + ", " + cluster.formatted("b", b.port()) + "]");
         try (var gateway = start(options, 16)) {

@@ -123,6 +123,7 @@ class UdpRelayIT extends UdpFixture {
         askAndAnswer("0.0.0.0", device, "127.0.0.9", 0);
         askAndAnswer("[::]", device, "127.0.0.10", 1);
         askAndAnswer("[::]", peer("::1", 0), "::1", 2);
+        askAndAnswer("", peer("::1", 0), "::1", 3);
     }
 
     private void askAndAnswer(String wildcard, UdpPeer asker, String host, int index) {

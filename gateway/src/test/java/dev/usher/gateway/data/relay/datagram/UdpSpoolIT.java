@@ -68,7 +68,7 @@ class UdpSpoolIT extends UdpFixture {
 
     @Test
     void templatesOutlastTwoDirectorsThatFailSoonAfterGettingThem() {
-        try (var gateway = start(both("spool: {}, flow: ipfix"))) {
+        try (var gateway = start(both("spool: {}, flow: ipfix, source_address: none"))) {
             gateway.setHealth("b", DirectorHealth.DOWN);
             device.send(gateway, FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(2, "0100 0001 0008 0004")));
             a.await(0);
@@ -164,7 +164,7 @@ class UdpSpoolIT extends UdpFixture {
         var data = FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(256, "0a000001"));
         var exporters =
                 IntStream.range(2, 22).mapToObj(i -> peer("127.0.0." + i, 0)).toList();
-        try (var gateway = start(one("spool: {replay_rate: 10000}, flow: ipfix"))) {
+        try (var gateway = start(one("spool: {replay_rate: 10000}, flow: ipfix, source_address: none"))) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             exporters.forEach(each -> each.send(gateway, FlowDatagrams.ipfix(0, 1, template)));
             await("the templates are spooled", () -> status(gateway).messages() == 20);
