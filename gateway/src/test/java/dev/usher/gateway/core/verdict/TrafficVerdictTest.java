@@ -10,6 +10,7 @@ import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
@@ -351,15 +352,35 @@ class TrafficVerdictTest {
         assertThat(advice(without)).contains(setting);
     }
 
-    private String advice(String keys) {
-        var settings = ConfigReader.parseYaml(
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            gone   | protocol: syslog             | add a syslog listener named gone
+            syslog | protocol: syslog, spool: off | remove spool: off
+            syslog | protocol: syslog             | set the listener's spool.dir to /former.
+            syslog | protocol: udp                | rename the folder to NAME.tcp
+            """)
+    void aSpoolThatNoListenerUsesGetsTheEditThatIsStillToMake(String name, String keys, String edit) {
+        var folder = "/former/" + name + ".tcp";
+        var orphan = new SpoolBacklog(
+                new ListenerName(name), "tcp", folder, SpoolBacklog.State.ORPHANED, 5, 500, 0, null, null, null, 0, 0);
+
+        var findings = TrafficVerdict.of(List.of(), List.of(), List.of(orphan), List.of(listener(keys)), List.of());
+
+        assertThat(findings.getFirst().words().nextStep()).contains(edit);
+    }
+
+    private static ListenerSettings listener(String keys) {
+        return ConfigReader.parseYaml(
                         "listener",
                         "{name: syslog, address: ':514', target: {cluster: logs, service: in}, " + keys + "}",
                         Path.of(""),
                         _ -> null,
                         root -> ListenerSettings.KEYS.read(root, new ConfigUniquenessChecker()))
                 .value();
-        return TrafficVerdict.of(List.of(figures.build()), List.of(UP), List.of(), List.of(settings), List.of())
+    }
+
+    private String advice(String keys) {
+        return TrafficVerdict.of(List.of(figures.build()), List.of(UP), List.of(), List.of(listener(keys)), List.of())
                 .getFirst()
                 .words()
                 .nextStep();

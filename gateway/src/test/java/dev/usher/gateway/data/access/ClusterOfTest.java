@@ -108,6 +108,17 @@ class ClusterOfTest {
         assertThat(routed == null ? "waits" : routed.cluster().name().value()).isEqualTo(expected);
     }
 
+    /// The route for the rest names c0, which the store no longer has, or has not been read yet.
+    @ParameterizedTest
+    @CsvSource({"true, c2", "false, waits"})
+    void spooledMessagesOfADeletedClusterFollowTheirDevice(boolean complete, String expected) {
+        var stages = new Stages("routes: [{target: {cluster_of: device}}, " + REST + "]", pool(2), complete);
+
+        var routed = SpoolRouter.route("default", stages.snapshot, stages.policy, IpAddress.v4(2), ServerName.NONE);
+
+        assertThat(routed == null ? "waits" : routed.cluster().name().value()).isEqualTo(expected);
+    }
+
     @Test
     void theBacklogOfATokenDoesNotFollowTheRouteForTheRest() {
         var stages = new Stages("routes: [" + BY_TOKEN + ", " + REST + "]", pool(0), true);

@@ -158,7 +158,11 @@ public record FindingPrinter(boolean severalGateways, boolean whole) {
             return " See: usher get incidents";
         }
         if (finding.getValue("director") == null) {
-            return see + ": usher explain --refused --source " + sender;
+            boolean waits = Set.of("holding", "spooling").contains(finding.getString("state"))
+                    && finding.getString("unit").equals("messages");
+            return waits
+                    ? " One of the senders is " + sender + "."
+                    : see + ": usher explain --refused --source " + sender;
         }
         boolean ofDevice = finding.getString("unit").equals("messages")
                 || finding.getString("state").equals("holding");

@@ -17,6 +17,7 @@ import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,6 +178,14 @@ class WaitingMessagesIT {
                 await("all arrive", () -> old.next() == 40);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP, UDP + ", director_protocol: tcp"})
+    void messagesOutlastAnyOutageBesideASpoolThatCannotBeWritten(String listener) throws IOException {
+        Files.createFile(dataDir.resolve("spool"));
+
+        messagesInMemoryOutlastAnyOutage(listener);
     }
 
     @Test
