@@ -14,6 +14,7 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -159,6 +160,30 @@ class DrainIT {
             assertThat(reply.field("connection")).isEqualTo("close");
             gateway.passSilence(Duration.ofSeconds(2));
             assertThat(pausing.ended()).isTrue();
+        }
+    }
+
+    @Test
+    void aRequestThatWaitsInTheSocketOfAStalledGatewayIsServed() throws Exception {
+        var time = new SkippingTicker();
+        var options = TestGatewayOptions.with(StubDirector.answering("one")).ticker(time);
+        try (var gateway = options.start();
+                var client = RawClient.connect(gateway.port())) {
+            client.post("/", "x");
+            gateway.awaitIdle();
+            gateway.dataPlane().beginShutdown(Duration.ZERO);
+            var sending = new FutureTask<>(() -> client.send(POST));
+
+            gateway.dataPlane().eventLoops().execute(state -> {
+                if (state.http.clients.connections() > 0) {
+                    sending.run();
+                    time.skip(Duration.ofSeconds(2));
+                    state.closeDownstream();
+                }
+            });
+
+            sending.get();
+            assertThat(client.reply().status()).isEqualTo(200);
         }
     }
 

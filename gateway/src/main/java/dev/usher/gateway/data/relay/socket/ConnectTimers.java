@@ -5,7 +5,6 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.net.InetSocketAddress;
@@ -89,12 +88,6 @@ public final class ConnectTimers implements Timers {
         return timers.every(period, task);
     }
 
-    /// Whether the kernel has an event for `channel` that the event loop has not read yet. It is false without
-    /// epoll, where each turn reads all sockets that are ready.
-    private static boolean hasUnreadAnswer(Channel channel) {
-        return channel instanceof EpollSocketChannel socket && socket.isOpen() && SocketReadiness.hasEvent(socket);
-    }
-
     private final class Timeout implements ScheduledTask {
         private final Duration delay;
         private final Runnable task;
@@ -107,7 +100,7 @@ public final class ConnectTimers implements Timers {
         }
 
         private void expire() {
-            if (waiting.stream().anyMatch(ConnectTimers::hasUnreadAnswer)) {
+            if (waiting.stream().anyMatch(SocketReadiness::hasUnreadEvent)) {
                 timer = timers.after(delay, this::expire);
             } else {
                 task.run();

@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -13,7 +14,7 @@ import java.lang.invoke.MethodHandle;
 
 /// Asks the kernel about one socket, with `poll`. The first call takes some milliseconds. *Stateless.*
 @SuppressWarnings("restricted")
-final class SocketReadiness {
+public final class SocketReadiness {
     private static final short POLLIN = 1;
     private static final short POLLOUT = 4;
 
@@ -24,8 +25,14 @@ final class SocketReadiness {
 
     private SocketReadiness() {}
 
+    /// Whether the kernel has an event for `channel` that the event loop has not read yet. It is false without
+    /// epoll, where each turn reads all sockets that are ready.
+    public static boolean hasUnreadEvent(Channel channel) {
+        return channel instanceof EpollSocketChannel socket && socket.isOpen() && hasEvent(socket);
+    }
+
     /// Whether `socket` has an event pending: input if it is connected, and otherwise the end of its connect.
-    static boolean hasEvent(EpollSocketChannel socket) {
+    private static boolean hasEvent(EpollSocketChannel socket) {
         try (var arena = Arena.ofConfined()) {
             // struct pollfd: the descriptor, the wanted events and the result.
             var query = arena.allocate(JAVA_LONG);

@@ -14,6 +14,7 @@ import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.QuickAcknowledgement;
+import dev.usher.gateway.data.relay.socket.SocketReadiness;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -240,16 +241,19 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public boolean awaitsLastRequest() {
-        return closesWhenIdle && state == DownstreamState.HEAD && input.hadRequest() && wasJustUsed();
+        return closesWhenIdle && state == DownstreamState.HEAD && isBusy();
     }
 
     private boolean isIdle() {
-        return state == DownstreamState.HEAD && input.isEmpty() && !(input.hadRequest() && wasJustUsed());
+        return state == DownstreamState.HEAD && input.isEmpty() && !isBusy();
     }
 
-    /// Whether the last response has just ended, or the head of a request has just begun. Each starts a timeout.
-    private boolean wasJustUsed() {
-        return context.loop().clock.nanos() - timeout.startedNanos() < BUSY_NANOS;
+    /// Whether the client is between two requests. That is so if the last response has just ended or the next head has
+    /// just begun, each of which starts a timeout. It is also so if a request has arrived while the event loop stalled.
+    private boolean isBusy() {
+        return input.hadRequest()
+                && (context.loop().clock.nanos() - timeout.startedNanos() < BUSY_NANOS
+                        || !stream().reading.paused() && SocketReadiness.hasUnreadEvent(channel()));
     }
 
     @Override
