@@ -148,11 +148,13 @@ public final class Keys {
             if (!values.has(key) || values.source().hasSection(key)) {
                 return nested(section, values, key);
             }
-            var expected = "off, on, or a section with " + section.keys().getFirst().name();
+            var expected = "keys and values, such as " + section.keys().getFirst().name() + "; or on or off";
             var on = values.source().optional(key, expected, ScalarParser::parseBoolean);
             return Boolean.TRUE.equals(on) ? section.defaults() : null;
         };
-        return new Key<>(name, new Shape.Nested(section), reader).with(Key.Trait.SWITCHABLE);
+        return new Key<>(name, new Shape.Nested(section), reader)
+                .with(Key.Trait.SWITCHABLE)
+                .defaultNote("`on`");
     }
 
     /// Declares a nested record, held in `component`, whose keys stand directly among those of its parent section.

@@ -107,7 +107,7 @@ final class ConfigKeyFinder {
         var itemProblem = reading.problemAt(location + "[0]");
         boolean isList = !itemProblem.isEmpty();
         var expected = expected(isList ? itemProblem : reading.problemAt(location), location);
-        boolean hasKeys = expected.equals(SECTION_EXPECTED);
+        boolean hasKeys = expected.startsWith(SECTION_EXPECTED);
         var sectionType = isList ? ConfigKey.Type.SECTION_LIST : ConfigKey.Type.SECTION;
         var valueType = isList ? ConfigKey.Type.LIST : ConfigKey.Type.ofScalar(expected);
         var key = new ConfigKey(path, hasKeys ? sectionType : valueType, expected, ConfigKey.NO_DEFAULT);

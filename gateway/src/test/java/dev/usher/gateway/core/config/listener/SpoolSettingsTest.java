@@ -49,7 +49,7 @@ class SpoolSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            protocol: syslog, spool: 10GiB                   | spool: 10GiB (expected: off, on, or a section with size)
+            protocol: syslog, spool: 10GiB                   | spool: 10GiB (expected: keys and values, such as size; or
             protocol: udp, spool: [off]                      | listeners[0].spool:
             protocol: udp, session: request_reply, spool: on | session: request_reply (expected: none or source
             protocol: tcp, spool: on                         | spool: has no effect
