@@ -24,7 +24,7 @@ class SyslogShutdownIT {
         try (var gateway = GatewayProcess.start(
                 folder, ports, "{ready_delay: 0s, drain_timeout: 1s}", """
                 listeners:
-                  - {name: syslog, protocol: tcp, address: "127.0.0.1:%d", framing: auto, target: {cluster: logs, service: syslog}}
+                  - {name: syslog, protocol: tcp, address: "127.0.0.1:%d", framing: auto, spool: off, target: {cluster: logs, service: syslog}}
                 clusters:
                   - name: logs
                     plaintext: accepted

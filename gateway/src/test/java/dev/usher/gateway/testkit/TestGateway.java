@@ -466,6 +466,8 @@ public final class TestGateway implements AutoCloseable {
     private void stop() {
         healthMonitor.close();
         stopListening();
+        // Ends the replays as a real shutdown does, since they hold buffers without being in flight.
+        resultOf(dataPlane.cutAll());
         dataPlane.spools().close();
         options.stubs.forEach(StubDirector::close);
         options.closeOwnCertificates();

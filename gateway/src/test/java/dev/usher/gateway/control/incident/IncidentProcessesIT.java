@@ -81,7 +81,7 @@ class IncidentProcessesIT {
         return GatewayProcess.start(folder, ports, "{ready_delay: 0s, drain_timeout: 1s}", """
         %s
         listeners:
-          - {name: syslog, protocol: tcp, address: '127.0.0.1:%d', framing: lf, target: {cluster: logs}}
+          - {name: syslog, protocol: tcp, address: '127.0.0.1:%d', framing: lf, spool: off, target: {cluster: logs}}
         clusters:
           - name: logs
             type: pool

@@ -65,10 +65,11 @@ class ExportsOfManyLoopsIT {
     @ParameterizedTest
     @ValueSource(ints = {400, 413})
     void aBadMessageCostsTheOtherEventLoopsNothing(int status) throws IOException {
-        var sent = sendBehindFourRequests(texts -> texts.contains(LAST) ? status : 200);
+        var sent = sendBehindFourRequests(texts -> texts.contains(LAST) ? status : 200, DEVICES - 1);
 
         assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent.subList(0, DEVICES - 1));
-        assertThat(gateway.ledger().dropped()).isOne();
+        assertThat(gateway.ledger().spooled()).isOne();
+        assertThat(gateway.ledger().dropped()).isZero();
     }
 
     @Test
@@ -118,8 +119,14 @@ class ExportsOfManyLoopsIT {
                 .allSatisfy((_, texts) -> assertThat(texts).hasSize(400).isSorted());
     }
 
-    /// Each Device sends one message, and the store answers only when the gateway has read them all.
     private List<String> sendBehindFourRequests(ToIntFunction<List<String>> status) throws IOException {
+        return sendBehindFourRequests(status, DEVICES);
+    }
+
+    /// Each Device sends one message, and the store answers only when the gateway has read them all.
+    ///
+    /// @param settled how many of the messages end up confirmed or dropped
+    private List<String> sendBehindFourRequests(ToIntFunction<List<String>> status, int settled) throws IOException {
         var sent = IntStream.range(0, DEVICES).mapToObj(i -> "<13>" + i).toList();
         var allRead = new CompletableFuture<Void>();
         store.status = texts -> {
@@ -140,7 +147,7 @@ class ExportsOfManyLoopsIT {
         } finally {
             allRead.complete(null);
         }
-        awaitSettled(DEVICES);
+        awaitSettled(settled);
         return sent;
     }
 

@@ -109,7 +109,7 @@ class OverviewIT {
     void datagramsWithoutADirectorAreHeldAndThenLost(String protocol) {
         try (var device = new UdpPeer();
                 var gateway = TestGatewayOptions.with(director)
-                        .listener("protocol: udp, timeouts: {queue: 2500ms}, director_protocol: " + protocol)
+                        .listener("protocol: udp, spool: off, timeouts: {queue: 2500ms}, director_protocol: " + protocol)
                         .start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             device.send(gateway, "one");
@@ -124,7 +124,7 @@ class OverviewIT {
         try (var collector = new LineCollector();
                 var gateway = TestGatewayOptions.with()
                         .director("a", collector.port())
-                        .listener("protocol: tcp, framing: lf")
+                        .listener("protocol: tcp, framing: lf, spool: off")
                         .start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             try (var device = Sockets.connect(gateway.port())) {

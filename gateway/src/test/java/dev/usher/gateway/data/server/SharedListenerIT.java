@@ -147,7 +147,7 @@ class SharedListenerIT {
     @ParameterizedTest
     @ValueSource(strings = {TCP, UDP})
     void onlyTheMessagesOfTheClusterThatIsDownAreHeld(String protocol) throws IOException {
-        try (var gateway = start(protocol, "", down());
+        try (var gateway = start(protocol + ", spool: off", "", down());
                 var device =
                         Sockets.connectFrom(MAIN_SENDER, protocol.equals(TCP) ? gateway.port() : collector.port())) {
             Sockets.write(device, "<13>not confirmed yet\n".repeat(7));
@@ -164,7 +164,7 @@ class SharedListenerIT {
 
     @Test
     void closedConnectionsThatWaitForAClusterLockOutOnlyItsOwnDevices() throws IOException {
-        try (var gateway = start(TCP + ", limits: {connections: 2}", "", down())) {
+        try (var gateway = start(TCP + ", spool: off, limits: {connections: 2}", "", down())) {
             for (int count = 1; count <= 2; count++) {
                 sendAndAwaitClose(gateway, BRANCH_SENDER, count);
             }
@@ -192,7 +192,7 @@ class SharedListenerIT {
     @Test
     void aDeviceThatIsRefusedForThoseConnectionsFailsItsHandshake() throws IOException {
         var authority = new TestCertificates();
-        var listener = TCP + ", limits: {connections: 1}, " + authority.listenerTls(folder);
+        var listener = TCP + ", spool: off, limits: {connections: 1}, " + authority.listenerTls(folder);
         try (var gateway = start(listener, "", down())) {
             try (var device = withTls(gateway, authority, BRANCH_SENDER)) {
                 Sockets.write(device, "<13>text\n");

@@ -160,7 +160,7 @@ class SyslogByOtlpIT {
             offered.addAndGet(texts.size());
             return texts.size() > 20 ? 413 : texts.contains("<13>40") ? 400 : 200;
         };
-        try (var gateway = options(TCP + OTLP).start()) {
+        try (var gateway = options(TCP + OTLP + ", spool: off").start()) {
             var sent = new ArrayList<>(send(gateway, 100));
             awaitSettled(gateway, 100);
 

@@ -65,7 +65,7 @@ final class WatchedGateway implements AutoCloseable {
                         token.digest(),
                         List.of(Permission.values()),
                         listener.getPort(),
-                        spools ? "spool: {}" : "",
+                        spools ? "" : "spool: off",
                         store.port);
         var file = Files.writeString(folder.resolve("gateway.yaml"), yaml).toString();
         var log = folder.resolve("gateway.log");

@@ -107,7 +107,7 @@ record SimulatedSetup(
                                 + traits.shareConnections + ", " + confirmed + ", queue_size: " + queueBytes + "B}";
         };
         return PARSED.computeIfAbsent(
-                yaml + (hasSpool() ? ", spool: {}" : ""),
+                yaml + (hasSpool() ? "" : ", spool: off"),
                 text -> TestGatewayOptions.with().listener(text).listenerSettings(new ListenerName("agents")));
     }
 }

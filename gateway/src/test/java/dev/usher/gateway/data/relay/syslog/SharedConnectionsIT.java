@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import static dev.usher.gateway.testkit.Sockets.connect;
+import static dev.usher.gateway.testkit.Sockets.connectFrom;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +66,7 @@ class SharedConnectionsIT extends HoldCheckScenario {
     @Test
     void neitherFramingsNorLinesWithoutAPriorityAreMixedWithOthers() throws IOException {
         var messages = List.of("<13>a\n", "6 <13>b\n", "c\n", "<13>" + "d".repeat(9_000) + "\n");
-        try (var gateway = start("", 20)) {
+        try (var gateway = start(", spool: off", 20)) {
             for (int i = 0; i < 20; i++) {
                 write(devices.get(i), messages.get(i / 5));
             }
@@ -147,7 +148,7 @@ class SharedConnectionsIT extends HoldCheckScenario {
                 }
             });
         });
-        try (var gateway = start("", 20)) {
+        try (var gateway = start(", spool: off", 20)) {
             for (int i = 0; i < 20; i++) {
                 write(devices.get(i), i == 7 ? "<13>poison\n" : "<13>" + i + "\n");
             }
@@ -157,6 +158,30 @@ class SharedConnectionsIT extends HoldCheckScenario {
             assertThat(Set.copyOf(first.lines)).hasSize(19);
             gateway.dataPlane().cutAll().join();
             assertThat(gateway.ledger().possiblyLost()).isOne();
+        }
+    }
+
+    /// The replay of a spool tells Devices apart by their addresses.
+    @Test
+    @Tag("full")
+    void aHarmfulMessageCostsNoOtherAddressAMessageWithASpool() throws IOException {
+        first.serve(socket -> ChangingDirector.read(socket, line -> {
+            if (line.equals("<13>poison")) {
+                ConnectionFaults.reset(socket);
+            } else if (!socket.isClosed()) {
+                first.lines.add(line);
+            }
+        }));
+        try (var gateway = start("", 0)) {
+            for (int i = 0; i < 20; i++) {
+                devices.add(connectFrom("127.0.0." + (i + 1), gateway.port()));
+                write(devices.getLast(), i == 7 ? "<13>poison\n" : "<13>" + i + "\n");
+            }
+
+            await("the others have arrived", () -> Set.copyOf(first.lines).size() == 19);
+
+            gateway.dataPlane().cutAll().join();
+            assertThat(gateway.ledger().dropped()).isLessThanOrEqualTo(1);
         }
     }
 

@@ -274,9 +274,9 @@ class SyslogFailoverIT {
         }
     }
 
-    /// With the second Director down.
+    /// Starts a gateway whose second Director is down. It has no spool, so that each attempt comes from memory.
     private TestGateway alone() {
-        var gateway = gateway("").ticker(time).start();
+        var gateway = gateway(", spool: off").ticker(time).start();
         gateway.setHealth("director-2", DirectorHealth.DOWN);
         return gateway;
     }

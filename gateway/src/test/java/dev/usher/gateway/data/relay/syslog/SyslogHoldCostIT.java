@@ -218,7 +218,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
     @Test
     void aStopSpoolsOrCountsWhatWaitsForItsVerdict() throws IOException {
         var stopped = new ScaledTicker(0);
-        for (var spool : new String[] {"", SPOOL}) {
+        for (var spool : new String[] {", spool: off", SPOOL}) {
             var closed = new CompletableFuture<Void>();
             first.serve(socket -> ChangingDirector.read(socket, _ -> closed.complete(null)));
             try (var gateway = options(spool).ticker(stopped).start()) {
@@ -230,8 +230,8 @@ class SyslogHoldCostIT extends HoldCheckScenario {
                 gateway.dataPlane().cutAll().join();
 
                 await("it has left the memory", () -> gateway.ledger().waiting() == 0);
-                assertThat(gateway.ledger().spooled()).isEqualTo(spool.isEmpty() ? 0 : 1);
-                assertThat(gateway.ledger().possiblyLost()).isEqualTo(spool.isEmpty() ? 1 : 0);
+                assertThat(gateway.ledger().spooled()).isEqualTo(spool.equals(SPOOL) ? 1 : 0);
+                assertThat(gateway.ledger().possiblyLost()).isEqualTo(spool.equals(SPOOL) ? 0 : 1);
             }
         }
     }

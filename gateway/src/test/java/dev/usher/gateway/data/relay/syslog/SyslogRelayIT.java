@@ -48,7 +48,7 @@ class SyslogRelayIT {
 
     @Test
     void messagesWaitForADirectorEvenAfterTheDeviceHasGone() throws IOException {
-        try (var gateway = withoutDirector(", limits: {connections_per_source: 1}")) {
+        try (var gateway = withoutDirector(", spool: off, limits: {connections_per_source: 1}")) {
             try (var device = connect(gateway.port())) {
                 write(device, "a\nb");
                 device.shutdownOutput();
@@ -73,7 +73,7 @@ class SyslogRelayIT {
         var lines = IntStream.range(0, 6000)
                 .mapToObj(number -> "%09d\n".formatted(number))
                 .collect(Collectors.joining());
-        try (var gateway = withoutDirector(", messages: {queue_size: 1KiB, resend_window: 16KiB}");
+        try (var gateway = withoutDirector(", spool: off, messages: {queue_size: 1KiB, resend_window: 16KiB}");
                 var device = connect(gateway.port())) {
             write(device, lines);
             await("the queue is full", () -> gateway.messages(Count.RECEIVED) >= 100);
@@ -95,7 +95,7 @@ class SyslogRelayIT {
 
     @Test
     void aQueueThatStaysFullIsRefusedAndThenCountedAsDropped() throws IOException {
-        try (var gateway = withoutDirector(", messages: {queue_size: 1KiB, queue_timeout: 200ms}");
+        try (var gateway = withoutDirector(", spool: off, messages: {queue_size: 1KiB, queue_timeout: 200ms}");
                 var device = connect(gateway.port())) {
             write(device, "123456789\n".repeat(110));
 
@@ -111,7 +111,7 @@ class SyslogRelayIT {
 
     @Test
     void theQueueOfAClosedConnectionIsGivenUpIfDirectorsTakeButNeverConfirm() throws IOException {
-        try (var gateway = gateway(", messages: {confirm_timeout: 100ms, queue_timeout: 1s}")
+        try (var gateway = gateway(", spool: off, messages: {confirm_timeout: 100ms, queue_timeout: 1s}")
                 .start()) {
             try (var device = connect(gateway.port())) {
                 write(device, "a\n");
@@ -126,7 +126,7 @@ class SyslogRelayIT {
     void manyQueuesTogetherLeaveMemoryForOthers() throws IOException {
         var options = TestGatewayOptions.with()
                 .directors(director)
-                .listener("protocol: tcp, framing: lf")
+                .listener("protocol: tcp, framing: lf, spool: off")
                 .bufferBytes(2 << 20);
         var devices = new ArrayList<SocketChannel>();
         try (var gateway = options.healthUnknown().start()) {
@@ -316,10 +316,12 @@ class SyslogRelayIT {
         }
     }
 
-    @Test
-    void tinyMessagesThatGrowByTheirOriginDoNotExhaustMemory() throws IOException {
-        var options =
-                gateway(", source_address: syslog_header").bufferBytes(1 << 20).healthUnknown();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tinyMessagesThatGrowByTheirOriginDoNotExhaustMemory(boolean spools) throws IOException {
+        var options = gateway(", source_address: syslog_header" + (spools ? "" : ", spool: off"))
+                .bufferBytes(1 << 20)
+                .healthUnknown();
         try (var gateway = options.start()) {
             try (var device = connect(gateway.port())) {
                 write(device, "a b\n".repeat(20_000));
@@ -327,9 +329,11 @@ class SyslogRelayIT {
             await("all are read or dropped", () -> gateway.messages(Count.RECEIVED) == 20_000);
 
             assertThat(gateway.usedBufferBytes()).isLessThan(1 << 19);
-            assertThat(gateway.messages(Count.DROPPED)).isPositive();
+            long dropped = gateway.messages(Count.DROPPED);
+            assertThat(dropped).isGreaterThanOrEqualTo(spools ? 0 : 1);
             gateway.dataPlane().cutAll().join();
-            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(20_000);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(spools ? dropped : 20_000);
+            await("the others are spooled", () -> gateway.ledger().spooled() == (spools ? 20_000 - dropped : 0));
         }
     }
 

@@ -220,7 +220,8 @@ class TcpTlsIT {
                 .serverContext(authority.issue(folder, "director", NAME))
                 .getSocketFactory();
         var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
-        var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
+        var options = gateway("framing: lf, spool: off, timeouts: {connect: 30s}")
+                .service(ServiceSettings.Protocol.AUTO, verified);
         var down = new CompletableFuture<Void>();
         Thread.startVirtualThread(() -> serveUntilAMessageComes(sockets, down));
         try (var gateway = options.withHoldChecks().start();
