@@ -58,7 +58,7 @@ final class SyslogComparison implements AutoCloseable {
     /// @param missingUnread `missing` without the messages from before a kill, which the collector may have read
     record Count(long missing, long missingUnread, int repeated) {}
 
-    /// @param waiting the term of Usher's ledger at the end, as is `dropped`
+    /// @param waiting the messages that Usher has in memory or in its spool at the end
     record Row(String name, Situation situation, int sent, Count usher, Count haproxy, long waiting, long dropped) {}
 
     SyslogComparison(Path parent, SyslogCollector kind, Situation situation) throws IOException {
@@ -103,7 +103,7 @@ final class SyslogComparison implements AutoCloseable {
         }
         sendFor(PHASE);
         awaitDelivery(gateway);
-        long waiting = ledger(gateway, "waiting");
+        long waiting = unconfirmed(gateway);
         long dropped = ledger(gateway, "dropped");
         toUsher.close();
         collector.stop();
@@ -144,7 +144,7 @@ final class SyslogComparison implements AutoCloseable {
         var interval = Duration.ofSeconds(3);
         for (long polls = LIMIT.dividedBy(interval); polls > 0; polls--) {
             pause(interval);
-            if (ledger(gateway, "received") == toUsher.sent() && ledger(gateway, "waiting") == 0) {
+            if (ledger(gateway, "received") == toUsher.sent() && unconfirmed(gateway) == 0) {
                 return;
             }
         }
@@ -155,6 +155,10 @@ final class SyslogComparison implements AutoCloseable {
         for (long left = time.toNanos(); left > 0; left = end - Ticker.system().nanos()) {
             LockSupport.parkNanos(left);
         }
+    }
+
+    private long unconfirmed(PackagedGateway gateway) {
+        return ledger(gateway, "waiting") + ledger(gateway, "spooled");
     }
 
     private long ledger(PackagedGateway gateway, String term) {

@@ -102,6 +102,7 @@ class TakeoverIT {
     void theNewProcessCountsTheLossesThatNoScrapeHasShown() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             gateway.edit("drain_timeout: 5m", "drain_timeout: 1s");
+            gateway.edit("director_framing: lf", "director_framing: lf\n    spool: off");
             gateway.closeSyslogDirectors();
             var first = gateway.takeOver();
             var counter = "usher_frames_total{direction=\"in\",listener=\"syslog\",outcome=\"%s\"}";

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Syslog by OTLP from 128 Devices on 64 event loops.
+/// Syslog by OTLP from 128 Devices on 64 event loops. There is no spool, which would take the waiting messages
+/// out of the requests whose sizes are tested.
 @Timeout(60)
 class ExportsOfManyLoopsIT {
     private static final int DEVICES = 128;
@@ -34,7 +35,7 @@ class ExportsOfManyLoopsIT {
     private final List<List<String>> requests = new CopyOnWriteArrayList<>();
     private final TestGateway gateway = TestGatewayOptions.with()
             .director("a", store.port())
-            .listener("protocol: tcp, framing: lf, director_protocol: otlp_http")
+            .listener("protocol: tcp, framing: lf, director_protocol: otlp_http, spool: off")
             .eventLoops(64)
             .start();
 
@@ -65,11 +66,10 @@ class ExportsOfManyLoopsIT {
     @ParameterizedTest
     @ValueSource(ints = {400, 413})
     void aBadMessageCostsTheOtherEventLoopsNothing(int status) throws IOException {
-        var sent = sendBehindFourRequests(texts -> texts.contains(LAST) ? status : 200, DEVICES - 1);
+        var sent = sendBehindFourRequests(texts -> texts.contains(LAST) ? status : 200);
 
         assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent.subList(0, DEVICES - 1));
-        assertThat(gateway.ledger().spooled()).isOne();
-        assertThat(gateway.ledger().dropped()).isZero();
+        assertThat(gateway.ledger().dropped()).isOne();
     }
 
     @Test
@@ -119,14 +119,8 @@ class ExportsOfManyLoopsIT {
                 .allSatisfy((_, texts) -> assertThat(texts).hasSize(400).isSorted());
     }
 
-    private List<String> sendBehindFourRequests(ToIntFunction<List<String>> status) throws IOException {
-        return sendBehindFourRequests(status, DEVICES);
-    }
-
     /// Each Device sends one message, and the store answers only when the gateway has read them all.
-    ///
-    /// @param settled how many of the messages end up confirmed or dropped
-    private List<String> sendBehindFourRequests(ToIntFunction<List<String>> status, int settled) throws IOException {
+    private List<String> sendBehindFourRequests(ToIntFunction<List<String>> status) throws IOException {
         var sent = IntStream.range(0, DEVICES).mapToObj(i -> "<13>" + i).toList();
         var allRead = new CompletableFuture<Void>();
         store.status = texts -> {
@@ -147,7 +141,7 @@ class ExportsOfManyLoopsIT {
         } finally {
             allRead.complete(null);
         }
-        awaitSettled(settled);
+        awaitSettled(DEVICES);
         return sent;
     }
 
