@@ -341,7 +341,7 @@ class TrafficVerdictTest {
     @CsvSource(delimiter = '|', textBlock = """
             possibly_lost | resend            | protocol: syslog, resend: off | protocol: syslog
             possibly_lost | director_protocol | protocol: udp                 | protocol: udp, director_protocol: tcp
-            given_up      | a spool           | protocol: syslog              | protocol: syslog, spool: {size: 16MiB}
+            given_up      | spool: off        | protocol: syslog, spool: off  | protocol: syslog
             token_missing | not_required      | protocol: syslog              | protocol: syslog, token: not_required
             token_missing | not_required      | protocol: udp                 | protocol: http
             """)

@@ -116,7 +116,7 @@ class ReplacedListsIT {
             value = {
                 "protocol: udp | udp | false",
                 "protocol: udp | udp | true",
-                "protocol: udp" + SPOOL + " | udp | false",
+                "protocol: udp, spool: off | udp | false",
                 "protocol: udp, director_protocol: tcp | stream | false",
                 "protocol: udp, director_protocol: tcp | stream | true",
                 "protocol: udp, director_protocol: otlp_http | http | false"

@@ -246,7 +246,8 @@ class RoutingIT {
 
             fail(gateway);
             device.send(gateway, "two");
-            assertThat(b.await(0).text()).isEqualTo("two");
+            b.await(1);
+            assertThat(b.texts()).as("what a may not have read goes first").containsExactly("one", "two");
 
             recover(gateway);
             device.send(gateway, "three");

@@ -283,7 +283,7 @@ class UdpToTcpIT {
     @Test
     void whatExceedsTheQueueIsDroppedAndCounted() {
         var messages = numbered("x".repeat(8000), 100);
-        var keys = ", limits: {queue_size: 512KiB}, timeouts: {queue: 1h}";
+        var keys = ", spool: off, limits: {queue_size: 512KiB}, timeouts: {queue: 1h}";
         try (var warnings = CapturedWarnings.of("dev.usher.gateway.data.pipeline.syslog.TcpUpstream");
                 var gateway = options(a.port(), TO_TCP + QUICK + keys).start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
@@ -320,7 +320,7 @@ class UdpToTcpIT {
     @Test
     void whatHasNoDirectorForTooLongIsDroppedAndCounted() {
         try (var gateway =
-                options(a.port(), TO_TCP + ", timeouts: {queue: 100ms}").start()) {
+                options(a.port(), TO_TCP + ", spool: off, timeouts: {queue: 100ms}").start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             send(gateway, numbered("m", 10));
 

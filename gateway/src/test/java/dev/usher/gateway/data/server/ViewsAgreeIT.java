@@ -137,7 +137,7 @@ class ViewsAgreeIT {
                 var device = new UdpPeer();
                 var gateway = TestGatewayOptions.with()
                         .directors(director)
-                        .listener("protocol: " + settings)
+                        .listener("spool: off, protocol: " + settings)
                         .start()) {
             gateway.setHealth("one", DirectorHealth.DOWN);
 
@@ -157,7 +157,7 @@ class ViewsAgreeIT {
                 var device = new UdpPeer();
                 var gateway = TestGatewayOptions.with()
                         .director("one", director.port())
-                        .listener("protocol: udp, session: source")
+                        .listener("protocol: udp, session: source, spool: off")
                         .start()) {
             device.send(gateway, "<13>text");
             director.await(0);

@@ -139,7 +139,8 @@ class NamedDirectorIT {
 
     @Test
     void syslogIsConfirmedAtTheOldAddressAndGoesOnAtTheNewOne() throws IOException {
-        options.listener("protocol: tcp, framing: lf, messages: {confirm_interval: 10m}");
+        // A spool would take the message while the silent address is tried, and replay it by another connection.
+        options.listener("protocol: tcp, framing: lf, spool: off, messages: {confirm_interval: 10m}");
         try (var before = listen(OLD);
                 var after = listen(NEW);
                 var gateway = start(options, name);
@@ -186,7 +187,7 @@ class NamedDirectorIT {
         try (var swallowing = receive(DEAD);
                 var alive = receive(OLD);
                 var device = new UdpPeer();
-                var gateway = start(options.listener("protocol: udp"), failing)) {
+                var gateway = start(options.listener("protocol: udp, spool: off"), failing)) {
             var check = new ProbeTarget.Tcp(failing.toString(), port, null);
             try (var _ = listen(DEAD)) {
                 assertThat(probe(check).ok()).isTrue();

@@ -142,7 +142,8 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
             giveUp();
             return;
         }
-        if (outlet.endpoint() == null && !shared.policy.replays && !overflow.canProtect(this)) {
+        // Behind a replay only a few datagrams wait, provided that the spool takes any further ones.
+        if (outlet.endpoint() == null && !shared.policy.replays && !(isBehind() && overflow.protects(this))) {
             flow = Flow.PACED;
         }
         overflow.onHeldUp(this);
@@ -337,8 +338,13 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         return shared.isCritical();
     }
 
+    /// Datagrams that the pace holds back from a Director go to the spool, whose replay has a pace too. In memory
+    /// they could wait for seconds, and be lost with the process.
     @Override
     public boolean canWait(long messagesAhead) {
+        if (isPaced() && isWritable()) {
+            return false;
+        }
         return messagesAhead == 0 || messagesAhead <= NEARLY_REPLAYED && queue.size() < BEHIND_REPLAY_MAX;
     }
 

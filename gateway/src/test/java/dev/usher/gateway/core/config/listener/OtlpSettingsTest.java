@@ -42,7 +42,7 @@ class OtlpSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tcp                                           | director_protocol: otlp_http (expected: together with framing
-            flow                                          | director_protocol: otlp_http (expected: udp with flow
+            flow, source_address: none                    | director_protocol: otlp_http (expected: udp with flow
             syslog, director_framing: lf                  | director_framing: has no effect (expected: absent
             udp, director_framing: lf                     | director_framing: has no effect (expected: absent
             syslog, resend: off                           | resend: off (expected: on

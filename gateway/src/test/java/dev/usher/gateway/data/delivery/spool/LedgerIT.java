@@ -85,7 +85,7 @@ class LedgerIT {
     void aMessageWaitsUntilItIsConfirmedOrGivenUp() throws IOException {
         time.setSpeed(0);
         try (var director = new SocketDirector("a");
-                var gateway = start("protocol: tcp, framing: lf", director.port());
+                var gateway = start("protocol: tcp, framing: lf, spool: off", director.port());
                 var sender = Sockets.connect(gateway.port())) {
             gateway.setHealth("a", DirectorHealth.UP);
             Sockets.write(sender, "1\n");
@@ -130,7 +130,7 @@ class LedgerIT {
     @Test
     void withoutASpoolDatagramsForAClosedPortAreDropped() {
         try (var device = new UdpPeer("127.0.0.2", 0);
-                var gateway = start("protocol: udp", FreePorts.reserveConsecutive(1))) {
+                var gateway = start("protocol: udp, spool: off", FreePorts.reserveConsecutive(1))) {
             gateway.setHealth("a", DirectorHealth.UP);
             device.send(gateway, "1");
 

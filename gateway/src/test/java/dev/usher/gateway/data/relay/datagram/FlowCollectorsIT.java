@@ -78,7 +78,7 @@ class FlowCollectorsIT {
 
     private static TestGateway gateway(Nfcapd... collectors) {
         var options = TestGatewayOptions.with()
-                .listener("protocol: udp, flow: auto, source_address: none, templates: {refresh: 1h}");
+                .listener("protocol: udp, spool: off, flow: auto, source_address: none, templates: {refresh: 1h}");
         Stream.of(collectors).forEach(collector -> options.director(collector.name, collector.port));
         return options.start();
     }

@@ -27,7 +27,8 @@ class UdpAbuseIT extends UdpFixture {
     void templatesAreForgottenBeforeTheyReachAThirdDirector() {
         var directors = new HashMap<>(Map.of("a", a, "b", b));
         directors.put("c", peer("127.0.0.1", 0));
-        var options = both("flow: ipfix, source_address: none").director("c", directors.get("c").port());
+        var options = both("spool: off, flow: ipfix, source_address: none")
+                .director("c", directors.get("c").port());
         try (var gateway = options.start()) {
             for (int i = 0; i < 2; i++) {
                 device.send(gateway, ipfix(0, 1, i == 0 ? TEMPLATE : DATA));
@@ -101,7 +102,7 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void oneIcmpErrorDoesNotEjectTheLastDirector() {
-        try (var gateway = one("session: source").start()) {
+        try (var gateway = one("spool: off, session: source").start()) {
             a.close();
             device.send(gateway, "refused");
             await("it is refused", () -> gateway.messages(Count.POSSIBLY_LOST) == 1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Datagrams that have waited in memory for a Director. The clock stands still unless a test moves it.
+/// Datagrams that have waited for a Director without a spool. The clock stands still unless a test moves it.
 class UdpBacklogIT extends UdpFixture {
     private final ScaledTicker time = new ScaledTicker(0);
     private final List<String> texts =
@@ -105,7 +105,7 @@ class UdpBacklogIT extends UdpFixture {
     }
 
     private TestGateway withoutDirector(String yaml) {
-        return one(yaml).ticker(time).healthUnknown().start();
+        return one("spool: off, " + yaml).ticker(time).healthUnknown().start();
     }
 
     private void returnAfter(TestGateway gateway, int datagrams) {

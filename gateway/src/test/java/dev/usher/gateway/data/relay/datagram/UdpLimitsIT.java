@@ -123,7 +123,7 @@ class UdpLimitsIT extends UdpFixture {
 
     @Test
     void oneSessionCannotFillTheQueue() {
-        try (var gateway = one("limits: {queue_size: 512KiB}, timeouts: {queue: 1h}")
+        try (var gateway = one("spool: off, limits: {queue_size: 512KiB}, timeouts: {queue: 1h}")
                 .healthUnknown()
                 .start()) {
             for (int i = 1; i <= 4; i++) {

@@ -31,7 +31,7 @@ class UdpManyLoopsIT extends UdpFixture {
     @ValueSource(strings = {"none", "source"})
     void aBacklogLeavesAtOnePace(String session) {
         try (var gateway =
-                start(one("timeouts: {queue: 1h}, session: " + session).healthUnknown(), 64)) {
+                start(one("spool: off, session: " + session).healthUnknown(), 64)) {
             var devices = devices(40);
             send(gateway, devices, "1");
             send(gateway, devices, "2");
@@ -116,7 +116,7 @@ class UdpManyLoopsIT extends UdpFixture {
 
     @Test
     void theSecondIcmpErrorEjectsTheLastDirector() {
-        try (var gateway = start(one("session: source"), 64)) {
+        try (var gateway = start(one("spool: off, session: source"), 64)) {
             a.close();
             device.send(gateway, "refused");
             await("it is refused", () -> gateway.messages(Count.POSSIBLY_LOST) == 1);

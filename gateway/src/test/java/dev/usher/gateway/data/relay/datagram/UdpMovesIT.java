@@ -74,7 +74,7 @@ class UdpMovesIT extends UdpFixture {
 
     @Test
     void aClosedPortCostsOneDatagramAndIsEjected() {
-        try (var gateway = both("session: source").start()) {
+        try (var gateway = both("spool: off, session: source").start()) {
             device.send(gateway, "before");
             a.await(0);
 
@@ -91,7 +91,7 @@ class UdpMovesIT extends UdpFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void datagramsOfAClosedSocketAreCountedWhenItsDirectorDiesUnlessThatLeftHealthy(boolean healthy) {
-        try (var gateway = one("session: none").start()) {
+        try (var gateway = one("spool: off, session: none").start()) {
             gateway.setHealth("a", healthy ? DirectorHealth.UP : DirectorHealth.SLOW);
             device.send(gateway, "unread");
             a.await(0);
@@ -108,7 +108,7 @@ class UdpMovesIT extends UdpFixture {
     @Test
     void theDatagramsOfTwoDirectorsThatDieInTurnAreAllCounted() {
         var time = new ScaledTicker(0);
-        try (var gateway = both("session: none").ticker(time).start()) {
+        try (var gateway = both("spool: off, session: none").ticker(time).start()) {
             IntStream.range(0, 10).forEach(_ -> device.send(gateway, "unread"));
             await("all are sent", () -> gateway.messages(Count.RELAYED) == 10);
             time.skip(Duration.ofSeconds(2));
@@ -139,7 +139,7 @@ class UdpMovesIT extends UdpFixture {
     @ValueSource(strings = {"none", "source"})
     void whatHasWaitedTooLongIsDroppedAndCounted(String session) {
         try (var gateway =
-                one("session: " + session + ", timeouts: {queue: 100ms}").start()) {
+                one("spool: off, session: " + session + ", timeouts: {queue: 100ms}").start()) {
             gateway.markDown("a", RejectionCause.DIRECTOR_TIMEOUT);
 
             device.send(gateway, "one");
@@ -199,7 +199,7 @@ class UdpMovesIT extends UdpFixture {
 
     @Test
     void theDeadlineOfAShutdownDropsWhatWaitsAndCountsIt() {
-        try (var gateway = one("timeouts: {queue: 1h}").healthUnknown().start()) {
+        try (var gateway = one("spool: off, timeouts: {queue: 1h}").healthUnknown().start()) {
             device.send(gateway, "message");
             await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
             gateway.stopListening();

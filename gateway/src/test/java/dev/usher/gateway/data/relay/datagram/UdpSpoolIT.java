@@ -51,6 +51,41 @@ class UdpSpoolIT extends UdpFixture {
     }
 
     @Test
+    void whatHasWaitedInMemoryForTheFirstCheckLeavesAtThePaceOfAReplay() {
+        var texts = IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+        try (var gateway = start(one("session: source").healthUnknown())) {
+            texts.forEach(text -> device.send(gateway, text));
+            await("all are read", () -> gateway.messages(Count.RECEIVED) == 40);
+            gateway.awaitReauthorised();
+
+            gateway.setHealth("a", DirectorHealth.UP);
+            a.await(0);
+            gateway.awaitReauthorised();
+
+            assertThat(gateway.messages(Count.RELAYED)).isOne();
+            await("all are on disk", () -> status(gateway).messages() == 40);
+            awaitConfirmed(gateway, 40);
+            a.await(39);
+            assertThat(a.texts()).isEqualTo(texts);
+        }
+    }
+
+    @Test
+    void aDatagramForAClosedPortEjectsTheLastDirectorAndIsKept() {
+        try (var gateway = start(one("session: source"))) {
+            a.close();
+
+            device.send(gateway, "refused");
+
+            await("a is ejected", () -> {
+                time.skip(Duration.ofMillis(10));
+                return !gateway.ejected().isEmpty();
+            });
+            await("it is spooled", () -> gateway.ledger().equals(new LedgerBalance(1, 0, 0, 1, 0, 0, 0)));
+        }
+    }
+
+    @Test
     void directorsThatFailOneByOneLeaveAllInTheSpool() {
         try (var gateway = start(both("spool: {}, session: none"))) {
             device.send(gateway, "1");
