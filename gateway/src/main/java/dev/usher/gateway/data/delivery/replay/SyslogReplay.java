@@ -10,6 +10,7 @@ import dev.usher.gateway.data.delivery.queue.BacklogOwner;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
+import dev.usher.gateway.data.delivery.spool.ClockRun;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -37,6 +38,9 @@ public final class SyslogReplay extends Replay {
 
     private static final int SENDERS_MAX = 16_384;
     private static final int ROUNDS_MAX = 4096;
+
+    /// The most connections of one source whose first batch the replay remembers.
+    private static final int FIRSTS_MAX = 256;
 
     /// How much may wait in the backlogs for TCP, in units of this replay's share of
     /// [ReplayEnvironment#roundBytes]. `HELD_MAX` limits, in the same units, all that the backlogs hold in
@@ -83,22 +87,40 @@ public final class SyslogReplay extends Replay {
     ///
     /// @param origin the connection whose messages the backlog has; null if it has those of all the source's
     ///     connections
-    /// @param overtaken whether it is for messages that a hung Director had, and that entered the spool after later
-    ///     ones
-    private record SenderKey(Kind kind, @Nullable SpoolOrigin origin, boolean overtaken) {}
+    private record SenderKey(Kind kind, @Nullable SpoolOrigin origin, Overtaken overtaken) {}
+
+    /// Says which later messages have entered the spool before a batch, as happens while a slow Director has it. A
+    /// source's backlogs are delivered in the order of these constants.
+    private enum Overtaken {
+        BY_ITS_CONNECTION,
+        BY_ANOTHER_CONNECTION,
+        NO
+    }
 
     /// The senders (backlogs) of one source in the order of their delivery. `open` has those that may get more
-    /// messages.
-    private record Line(List<Sender> senders, Map<SenderKey, Sender> open, FirstBatch first) {
+    /// messages. `first` is the source's first batch, and `firsts` has that of each of its first connections.
+    private record Line(
+            List<Sender> senders, Map<SenderKey, Sender> open, FirstBatch first, Map<SpoolOrigin, FirstBatch> firsts) {
+        Overtaken classify(SpoolBatch batch, ClockRun run, boolean exports) {
+            var ofConnection = firsts.get(batch.origin());
+            if (ofConnection == null && firsts.size() < FIRSTS_MAX) {
+                firsts.put(batch.origin(), new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore()));
+            }
+            if (ofConnection != null && ofConnection.hasOvertaken(batch, run, exports)) {
+                return Overtaken.BY_ITS_CONNECTION;
+            }
+            return first.hasOvertaken(batch, run, exports) ? Overtaken.BY_ANOTHER_CONNECTION : Overtaken.NO;
+        }
+
         void add(Sender sender) {
             var key = sender.key;
             // Later messages of the source's other connections must follow it.
             open.remove(new SenderKey(key.kind, null, key.overtaken));
             open.put(key, sender);
             senders.add(
-                    key.overtaken
+                    key.overtaken != Overtaken.NO
                             ? (int) senders.stream()
-                                    .takeWhile(each -> each.key.overtaken)
+                                    .takeWhile(each -> each.key.overtaken.compareTo(key.overtaken) <= 0)
                                     .count()
                             : senders.size(),
                     sender);
@@ -203,9 +225,10 @@ public final class SyslogReplay extends Replay {
                 _ -> new Line(
                         new ArrayList<>(1),
                         new HashMap<>(2),
-                        new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
-        boolean overtaken =
-                rules.mayHaveOvertakenBatches() && line.first.hasOvertaken(batch, run, !transport.isByteStream());
+                        new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore()),
+                        new HashMap<>(2)));
+        var overtaken =
+                rules.mayHaveOvertakenBatches() ? line.classify(batch, run, !transport.isByteStream()) : Overtaken.NO;
         var kind = transport.isByteStream() ? batch.kind() : Kind.OCTET_COUNTED;
         var own = new SenderKey(kind, origin, overtaken);
         // Another connection of the source has come between the lines of an event, so this one is kept apart.
@@ -429,7 +452,7 @@ public final class SyslogReplay extends Replay {
             if (complete || full || reader.isStopped() || event.isOverdue(ticker.nanos())) {
                 hasNewMessages |= event.release();
             }
-            passedUpTo = open && !key.overtaken ? lastNumber : passedUpTo;
+            passedUpTo = open && key.overtaken == Overtaken.NO ? lastNumber : passedUpTo;
         }
 
         void update(boolean nowInTurn, boolean nowInputIdle, boolean nowAwaited) {
