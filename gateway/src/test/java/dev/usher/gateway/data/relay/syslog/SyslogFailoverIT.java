@@ -151,7 +151,7 @@ class SyslogFailoverIT {
 
     @Test
     void aDirectorThatClosesWithUnreadMessagesHasNotConfirmedThem() throws IOException {
-        try (var gateway = gateway("").start();
+        try (var gateway = gateway(", spool: off").start();
                 var device = connect(gateway.port())) {
             var drained = unreadAt(first, device, "a\n");
             gateway.drain("director-1", Duration.ofHours(1));
@@ -216,7 +216,7 @@ class SyslogFailoverIT {
     @Test
     void aDirectorThatEndsWhileMessagesAreStillOnTheirWayHasNotConfirmedThem() throws IOException {
         var message = "x".repeat(999) + "\n";
-        try (var gateway = gateway(", messages: {confirm_timeout: 2s}").start();
+        try (var gateway = gateway(", spool: off, messages: {confirm_timeout: 2s}").start();
                 var device = connect(gateway.port())) {
             var full = unreadAt(first, device, message);
             write(device, message.repeat(199));
