@@ -3,10 +3,10 @@ package dev.usher.gateway.control.publish;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
-import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
@@ -200,7 +200,7 @@ public final class SnapshotBuilder {
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
                 tokens.issuers(),
                 policies,
-                services(policies));
+                services(settings));
     }
 
     private IpAllowList lookup(List<IpRange> sources, @Nullable SourceFile file) {
@@ -209,9 +209,15 @@ public final class SnapshotBuilder {
                 : lookups.computeIfAbsent(new ListWithFile(sources, file), _ -> IpAllowList.of(sources, file));
     }
 
-    private Map<ServiceName, Cluster.Service> services(ClusterPolicies policies) {
+    private Map<ServiceName, Cluster.Service> services(ClusterSettings cluster) {
+        var policies = cluster.policies();
         var services = new HashMap<ServiceName, Cluster.Service>();
-        policies.services().forEach((name, settings) -> {
+        var names = new HashSet<>(policies.services().keySet());
+        // A service without settings still takes the cluster's tenant.
+        names.addAll(cluster.serviceNames());
+        names.forEach(name -> {
+            var tenant = ServiceTenant.of(policies, name);
+            var settings = tenant.settings();
             var tls = settings.tlsInForce();
             if (tls != null && tls.serverName().isEmpty() && policies.discover() != null) {
                 tls = new ServiceSettings.Tls(
@@ -222,7 +228,7 @@ public final class SnapshotBuilder {
                     new Cluster.Service(
                             settings.protocol(),
                             tls == null ? null : directorTls(tls),
-                            ServiceHeaders.of(settings.headers(), settings.pathPrefix()),
+                            ServiceHeaders.of(tenant),
                             settings.pathPrefix(),
                             settings.host(),
                             settings.compression() == ServiceSettings.Compression.GZIP));

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -170,14 +171,28 @@ public final class ClosedRoutes {
             return name + " admits no address of match.source that can reach " + listener.address()
                     + " (expected: addresses that the route and the cluster have in common)";
         }
+        boolean isHttp = listener.protocol() instanceof HttpListenerSettings;
+        // Health checks and preflights pass without the headers if their route waives the token.
+        boolean needsHeaders = isHttp && route.token() == null;
+        var tenant = ServiceTenant.of(cluster.policies(), route.service());
+        if (needsHeaders && tenant.problem() != null) {
+            return "in " + name + ", " + tenant.problem();
+        }
         if (needsToken(cluster, listener, route)) {
             return refusalOfTokens(cluster, listener, route);
         }
-        var prefix = serviceOf(cluster, route).pathPrefix();
-        return listener.protocol() instanceof HttpListenerSettings && prefix != null && prefix.attribute() != null
-                ? "the path " + prefix + " of " + name + " needs the attribute of a token, but the route asks for no"
-                        + " token (expected: a route that requires one, or a path_prefix without an attribute)"
-                : null;
+        var prefix = tenant.settings().pathPrefix();
+        if (isHttp && prefix != null && prefix.attribute() != null) {
+            return "the path " + prefix + " of " + name + " needs the attribute of a token, but the route asks for no"
+                    + " token (expected: a route that requires one, or a path_prefix without an attribute)";
+        }
+        return tenant.settings().headers().set().entrySet().stream()
+                .filter(header -> needsHeaders && header.getValue() instanceof HeaderSource.Attribute)
+                .map(header -> "the header " + header.getKey() + " of " + name + " needs the attribute of a token, but"
+                        + " the route asks for no token (expected: token: required, or a fixed value in services."
+                        + route.service() + ".headers.set)")
+                .findFirst()
+                .orElse(null);
     }
 
     private static boolean needsToken(ClusterSettings cluster, ListenerSettings listener, RoutingRule route) {
@@ -250,7 +265,7 @@ public final class ClosedRoutes {
     }
 
     private static ServiceSettings serviceOf(ClusterSettings cluster, RoutingRule route) {
-        return cluster.policies().services().getOrDefault(route.service(), ServiceSettings.DEFAULT);
+        return ServiceTenant.of(cluster.policies(), route.service()).settings();
     }
 
     private AdmittedAddresses addressesOf(ClusterSettings cluster) {

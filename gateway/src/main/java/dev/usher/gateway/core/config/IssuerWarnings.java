@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -89,7 +90,7 @@ record IssuerWarnings(ClusterSettings cluster, BiConsumer<String, String> warnin
                 if (other.name().equals(target.cluster()) && !other.name().equals(cluster.name())) {
                     services.put(
                             target.toString(),
-                            other.policies().services().getOrDefault(target.service(), ServiceSettings.DEFAULT));
+                            ServiceTenant.of(other.policies(), target.service()).settings());
                 }
             }
         }

@@ -3,12 +3,16 @@ package dev.usher.gateway.core.config;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds the settings of services that a listener with `director_protocol: otlp_http` cannot follow. Files, the API and
 /// the running gateway all use this rule. *Stateless.*
@@ -18,7 +22,17 @@ public final class OtlpServiceCheck {
 
     private OtlpServiceCheck() {}
 
+    /// Returns the problems of the listener's targets. A lacking tenant counts only at those that name their cluster,
+    /// since `cluster_of` leads no message to a cluster without Devices.
     public static List<String> problems(ListenerSettings listener, Collection<ClusterSettings> clusters) {
+        return problems(listener, clusters, RoutingRule.servicesOf(listener.routes())::contains);
+    }
+
+    /// Returns the problems of the listener's targets.
+    ///
+    /// @param hasDevices whether Devices send to a target, so that it needs a tenant for them
+    public static List<String> problems(
+            ListenerSettings listener, Collection<ClusterSettings> clusters, Predicate<ServiceTarget> hasDevices) {
         if (!listener.protocol().exportsOtlp()) {
             return List.of();
         }
@@ -28,30 +42,52 @@ public final class OtlpServiceCheck {
                 .distinct()
                 .flatMap(target -> clusters.stream()
                         .filter(cluster -> cluster.name().equals(target.cluster()))
-                        .map(cluster ->
-                                cluster.policies().services().getOrDefault(target.service(), ServiceSettings.DEFAULT))
-                        .flatMap(service -> problems(service).stream())
+                        .map(cluster -> ServiceTenant.of(cluster.policies(), target.service()))
+                        .flatMap(tenant -> Stream.concat(
+                                bodyProblems(tenant.settings()).stream(),
+                                hasDevices.test(target) ? tenantProblems(tenant, target).stream() : Stream.empty()))
                         .map(problem ->
                                 "listener " + listener.name() + " sends OTLP to " + target + ", whose " + problem))
                 .toList();
     }
 
-    private static List<String> problems(ServiceSettings service) {
+    /// Returns why the messages of Devices would lack a tenant in `cluster`; empty if they would not.
+    public static List<String> problemsOfDevices(ListenerSettings listener, ClusterSettings cluster) {
+        var ofAny = problems(listener, List.of(cluster), _ -> false);
+        return problems(listener, List.of(cluster), _ -> true).stream()
+                .filter(problem -> !ofAny.contains(problem))
+                .toList();
+    }
+
+    private static List<String> tenantProblems(ServiceTenant tenant, ServiceTarget target) {
         var problems = new ArrayList<String>();
-        service.headers().set().forEach((name, source) -> {
+        if (tenant.problem() != null) {
+            problems.add(tenant.problem());
+        }
+        tenant.settings().headers().set().forEach((name, source) -> {
             if (source instanceof HeaderSource.Attribute) {
-                problems.add("header " + name
-                        + " comes from a token (expected: a text or a secret, as Devices send no token)");
-            } else if (HEADERS_OF_BODY.contains(name.toLowerCase(Locale.ROOT))) {
+                problems.add("header " + name + " comes from a token (expected: a text or a secret in services."
+                        + target.service() + ".headers.set, or another pool for Devices, as they send no token)");
+            }
+        });
+        var prefix = tenant.settings().pathPrefix();
+        if (prefix != null && prefix.attribute() != null) {
+            problems.add("path is " + prefix + " (expected: a fixed path, as Devices send no token)");
+        }
+        return problems;
+    }
+
+    private static List<String> bodyProblems(ServiceSettings service) {
+        var problems = new ArrayList<String>();
+        for (var name : service.headers().set().keySet()) {
+            if (HEADERS_OF_BODY.contains(name.toLowerCase(Locale.ROOT))) {
                 problems.add(
                         "header " + name
                                 + " is set (expected: absent, as the gateway sets it; for gzip, give the service compression: gzip)");
             }
-        });
+        }
         var prefix = service.pathPrefix();
-        if (prefix != null && prefix.attribute() != null) {
-            problems.add("path is " + prefix + " (expected: a fixed path, as Devices send no token)");
-        } else if (prefix != null && prefix.before().endsWith(LOGS_PATH)) {
+        if (prefix != null && prefix.before().endsWith(LOGS_PATH)) {
             var rest = prefix.before().substring(0, prefix.before().lastIndexOf(LOGS_PATH));
             problems.add("path is " + prefix + " (expected: " + (rest.isEmpty() ? "no path" : rest)
                     + ", as the gateway adds " + LOGS_PATH + ")");

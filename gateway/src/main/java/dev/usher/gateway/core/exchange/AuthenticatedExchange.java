@@ -47,6 +47,24 @@ public record AuthenticatedExchange(
         return prefix != null && prefix.segment(attributes()) == null;
     }
 
+    /// Whether `request` would reach its service without the tenant, or without another attribute that the
+    /// service's headers or path need. A health check or preflight whose route waives the token needs no header.
+    public boolean lacksTenant(RoutableRequest request) {
+        if (lacksPathSegment()) {
+            return true;
+        }
+        if (routed.tokenWaived() && request.mayBeCheckOrPreflight()) {
+            return false;
+        }
+        var headers = routed.headers();
+        if (headers.tenantOnlyInPath() && request.callsGrpcMethod()) {
+            return true;
+        }
+        return token == null
+                ? headers.failWithoutToken()
+                : headers.tenantProblem() != null || headers.missingAttribute(token) != null;
+    }
+
     public Sender sender() {
         return new Sender(routed.source(), tokenName());
     }

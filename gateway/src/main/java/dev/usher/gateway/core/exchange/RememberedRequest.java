@@ -59,6 +59,12 @@ public final class RememberedRequest implements RoutableRequest {
         return waiverDenied;
     }
 
+    /// The method is not remembered, and routes waive the token for such requests.
+    @Override
+    public boolean mayBeCheckOrPreflight() {
+        return true;
+    }
+
     @Override
     public boolean pathStartsWith(String prefix) {
         return false;

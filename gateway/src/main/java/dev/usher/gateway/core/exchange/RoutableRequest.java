@@ -72,6 +72,14 @@ public interface RoutableRequest {
         return false;
     }
 
+    /// Whether the request has the method of a health check or a preflight, and so delivers no data.
+    default boolean mayBeCheckOrPreflight() {
+        return methodIs("GET")
+                || methodIs("HEAD")
+                || methodIs("OPTIONS")
+                || (callsGrpcMethod() && pathStartsWith("/grpc.health.v1.Health/"));
+    }
+
     /// Returns the hash, by [HashKeys], of the value of the first header field `name` (lower case), or 0 if
     /// there is no such field or `Connection` lists it.
     default long hashOfField(String name) {

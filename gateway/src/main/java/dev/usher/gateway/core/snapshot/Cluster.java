@@ -70,6 +70,11 @@ public record Cluster(
             this(protocol, tls, headers, null, new DirectorHost.OfSender(), false);
         }
 
+        /// Whether the service lacks the tenant or another attribute for every sender that has no token.
+        public boolean failsWithoutToken() {
+            return headers.failWithoutToken() || (pathPrefix != null && pathPrefix.attribute() != null);
+        }
+
         /// Returns the `Host` header for the Director at this address, or null to keep the sender's
         /// header. A Director that is given by an IP address goes by the name in its certificate.
         public @Nullable String hostFor(String address, int port) {

@@ -3,7 +3,8 @@ package dev.usher.gateway.core.snapshot;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
-import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.cluster.TenantHeaders;
 import dev.usher.gateway.core.config.shared.HeaderNames;
 import java.util.ArrayList;
@@ -22,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param named the folded names of the headers in the settings `set` and `remove`
 /// @param replaced the folded names of the headers that Directors do not get from the client: `named`, and the
-///     [TenantHeaders] if the service sets a tenant
+///     [TenantHeaders] if the cluster has tenants
 /// @param fixed the fixed values to set, both plain texts and secrets, by header name
 /// @param secret the names in `fixed` whose values are secrets
 /// @param complete whether every header has a value; false if a secret could not be decrypted
+/// @param tenantOnlyInPath see [ServiceTenant#onlyInPath]
+/// @param tenantProblem see [ServiceTenant#problem]
 public record ServiceHeaders(
         List<String> named,
         List<String> replaced,
@@ -33,17 +36,21 @@ public record ServiceHeaders(
         Set<String> secret,
         List<FromAttribute> fromAttributes,
         boolean healthChecks,
-        boolean complete) {
+        boolean complete,
+        boolean tenantOnlyInPath,
+        @Nullable String tenantProblem) {
     public static final ServiceHeaders NONE = of(HeaderSettings.NONE);
 
     public record FromAttribute(String header, String attribute) {}
 
-    /// Returns the prepared headers of a service that has no path prefix.
+    /// Returns the prepared headers of a service that has no path prefix, and is the only one of its cluster.
     public static ServiceHeaders of(HeaderSettings settings) {
-        return of(settings, null);
+        var service = new ServiceSettings(ServiceSettings.Protocol.AUTO, null, settings);
+        return of(new ServiceTenant(service, TenantHeaders.setsTenant(settings, null), false, null));
     }
 
-    public static ServiceHeaders of(HeaderSettings settings, @Nullable PathPrefix prefix) {
+    public static ServiceHeaders of(ServiceTenant tenant) {
+        var settings = tenant.settings().headers();
         var fixed = new TreeMap<String, SecretText>();
         var secret = new HashSet<String>();
         var fromAttributes = new ArrayList<FromAttribute>();
@@ -62,12 +69,14 @@ public record ServiceHeaders(
                 fixed.size() + fromAttributes.size() == settings.set().size();
         return new ServiceHeaders(
                 settings.foldedNames(),
-                union(settings.foldedNames(), TenantHeaders.removedBy(settings, prefix)),
+                union(settings.foldedNames(), tenant.hasTenants() ? TenantHeaders.names() : List.of()),
                 Collections.unmodifiableMap(fixed),
                 Set.copyOf(secret),
                 List.copyOf(fromAttributes),
                 settings.healthChecks(),
-                complete);
+                complete,
+                tenant.onlyInPath(),
+                tenant.problem());
     }
 
     /// Returns the headers to use when this service is the fallback of a service with the headers `first`. A
@@ -86,11 +95,18 @@ public record ServiceHeaders(
                 secret,
                 Stream.concat(fromAttributes.stream(), inherited).toList(),
                 healthChecks,
-                complete);
+                complete,
+                tenantOnlyInPath,
+                tenantProblem);
     }
 
     private static List<String> union(List<String> some, List<String> others) {
         return Stream.concat(some.stream(), others.stream()).distinct().toList();
+    }
+
+    /// Whether these headers lack the tenant or another attribute for every sender that has no token.
+    public boolean failWithoutToken() {
+        return tenantProblem != null || !fromAttributes.isEmpty();
     }
 
     /// Returns the name of an attribute that a header needs and `token` lacks, or null if there is none.

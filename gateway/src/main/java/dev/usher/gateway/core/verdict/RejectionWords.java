@@ -47,9 +47,10 @@ final class RejectionWords {
                         "Check listeners and sources of the token.");
             case TOKEN_ATTRIBUTE_MISSING ->
                 new TroubleWords(
-                        Nature.FINAL,
-                        "tokens at %s {lack|lacked} an attribute",
-                        "Add the attribute that usher explain names.");
+                        Nature.UNAVAILABLE,
+                        "senders to %s {lack|lacked} a tenant or another attribute",
+                        "Require tokens that have the attribute, or set a tenant in the service's headers.set."
+                                + " usher explain names the key to write.");
             case JWT_TOO_LARGE ->
                 new TroubleWords(
                         Nature.FINAL, "JWTs at %s {are|were} too long", "Let the issuer put fewer claims into them.");

@@ -79,7 +79,7 @@ public abstract class AccessStages {
                 if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
                     yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
                 }
-                yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
+                yield isHttp ? TokenAuthenticationStage.checkHeaders(result, request) : result;
             }
         };
     }

@@ -389,20 +389,21 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     }
 
     @Override
-    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange) {
+    public @Nullable AuthenticatedExchange authoriseAtFallback(
+            AuthenticatedExchange exchange, RoutableRequest request) {
         var routed = state.fallbacks.forRetry(exchange.routed());
         if (routed == null) {
             return null;
         }
         var atFallback = exchange.at(routed);
-        return canSetHeaders(atFallback) ? atFallback : null;
+        return canSetHeaders(atFallback, request) ? atFallback : null;
     }
 
     /// Whether the headers and the path prefix of the service to which `exchange` is routed can be set, for
     /// example from its token's attributes. It is asked before an authorised request goes to a second service,
     /// such as a fallback or a copy.
-    public static boolean canSetHeaders(AuthenticatedExchange exchange) {
-        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange)) instanceof Passed;
+    public static boolean canSetHeaders(AuthenticatedExchange exchange, RoutableRequest request) {
+        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange), request) instanceof Passed;
     }
 
     /// Returns why an exchange in flight must end even without a new snapshot, such as an expired token or

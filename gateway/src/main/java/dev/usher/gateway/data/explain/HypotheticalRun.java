@@ -239,8 +239,27 @@ final class HypotheticalRun {
             return tokenProblem(cause, token);
         }
         return cause == RejectionCause.TOKEN_ATTRIBUTE_MISSING
-                ? "the path prefix needs an attribute of a token, but no token is required here"
+                ? tenantProblem(Objects.requireNonNull(routed), null)
                 : authoriser.detail(cause);
+    }
+
+    /// Returns why a request or message would lack the tenant or another attribute, and what to write.
+    private static String tenantProblem(RoutedExchange route, @Nullable Token token) {
+        var headers = route.headers();
+        var problem = headers.tenantProblem();
+        if (problem != null) {
+            return problem;
+        }
+        var service = "services." + route.service();
+        if (token != null) {
+            if (headers.missingAttribute(token) != null || new AuthenticatedExchange(route, token).lacksPathSegment()) {
+                return attributeProblem(route, token);
+            }
+        } else if (headers.failWithoutToken() || new AuthenticatedExchange(route, null).lacksPathSegment()) {
+            return "service " + route.service() + " needs an attribute of a token, but no token is required here"
+                    + " (expected: token: required for Agents, or a fixed value in " + service + ")";
+        }
+        return "a gRPC call gets no path prefix, and so no tenant (expected: a tenant in " + service + ".headers.set)";
     }
 
     private static String attributeProblem(RoutedExchange route, Token token) {
@@ -262,7 +281,7 @@ final class HypotheticalRun {
             case TOKEN_EXPIRED ->
                 "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());
             case TOKEN_SCOPE -> "token " + token.name() + " is not valid at this listener or from this source";
-            case TOKEN_ATTRIBUTE_MISSING -> attributeProblem(Objects.requireNonNull(routed), token);
+            case TOKEN_ATTRIBUTE_MISSING -> tenantProblem(Objects.requireNonNull(routed), token);
             default -> null;
         };
     }
@@ -273,6 +292,12 @@ final class HypotheticalRun {
         if (!exchange.routed().cluster().enabled()) {
             detail = "the cluster " + exchange.routed().cluster().name() + " is disabled, so messages wait in "
                     + (listener.spool == null ? "memory" : "the spool") + " until it is enabled";
+            return null;
+        }
+        if (settings.protocol().exportsOtlp()
+                && exchange.routed().cluster().service(exchange.routed().service()).failsWithoutToken()) {
+            detail = "messages wait in " + (listener.spool == null ? "memory" : "the spool") + ", because "
+                    + tenantProblem(exchange.routed(), null);
             return null;
         }
         var service = state.clusters.service(exchange.routed());

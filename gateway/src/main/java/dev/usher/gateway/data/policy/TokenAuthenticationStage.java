@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -101,19 +102,19 @@ public final class TokenAuthenticationStage {
     }
 
     /// Returns `result`, or a rejection if the HTTP request cannot be given all the headers or the path prefix
-    /// of its service, for example because its token lacks an attribute. A request that needs no token goes
-    /// without the headers from attributes.
-    public static StageResult<AuthenticatedExchange> checkHeaders(StageResult<AuthenticatedExchange> result) {
+    /// of its service, for example because its token lacks an attribute, or because it has no token.
+    public static StageResult<AuthenticatedExchange> checkHeaders(
+            StageResult<AuthenticatedExchange> result, RoutableRequest request) {
         if (!(result instanceof StageResult.Passed(AuthenticatedExchange exchange))) {
             return result;
         }
-        var headers = exchange.routed().headers();
-        if ((exchange.token() != null && headers.missingAttribute(exchange.token()) != null)
-                || exchange.lacksPathSegment()) {
+        if (exchange.lacksTenant(request)) {
             return new StageResult.Rejected<>(
                     RejectionCause.TOKEN_ATTRIBUTE_MISSING, exchange.routed(), exchange.token());
         }
-        return headers.complete() ? result : new StageResult.Rejected<>(RejectionCause.NOT_READY, exchange.routed());
+        return exchange.routed().headers().complete()
+                ? result
+                : new StageResult.Rejected<>(RejectionCause.NOT_READY, exchange.routed());
     }
 
     private static StageResult<AuthenticatedExchange> result(

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.count.ClusterCounts;
 import dev.usher.gateway.data.count.LoopTallies;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDirectorSelector implements DirectorSelector {
     private final EventLoopClusters clusters;
     private final Traffic traffic;
+    private final boolean exportsOtlp;
     private final Predicate<ConfigurationSnapshot> mayUseDirectors;
 
     /// The exchange whose route names the cluster and the service. It is kept without its allow-lists and deny
@@ -47,16 +49,18 @@ public final class ServiceDirectorSelector implements DirectorSelector {
             AuthenticatedExchange exchange,
             ListenerProtocol protocol,
             Predicate<ConfigurationSnapshot> mayUseDirectors) {
-        this(clusters, exchange.withoutLists(), Traffic.ofDevices(protocol), mayUseDirectors);
+        this(clusters, exchange.withoutLists(), Traffic.ofDevices(protocol), protocol.exportsOtlp(), mayUseDirectors);
     }
 
     private ServiceDirectorSelector(
             EventLoopClusters clusters,
             AuthenticatedExchange exchange,
             Traffic traffic,
+            boolean exportsOtlp,
             Predicate<ConfigurationSnapshot> mayUseDirectors) {
         this.mayUseDirectors = mayUseDirectors;
         this.traffic = traffic;
+        this.exportsOtlp = exportsOtlp;
         this.clusters = clusters;
         this.exchange = exchange;
     }
@@ -68,7 +72,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     /// Returns a copy of this selector for use on the event loop that owns `ofEventLoop`.
     public ServiceDirectorSelector copyFor(EventLoopClusters ofEventLoop) {
-        return new ServiceDirectorSelector(ofEventLoop, exchange, traffic, mayUseDirectors);
+        return new ServiceDirectorSelector(ofEventLoop, exchange, traffic, exportsOtlp, mayUseDirectors);
     }
 
     /// Makes this selector pick from the cluster and service of `next` from now on.
@@ -186,7 +190,9 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         if (cluster == null || !cluster.cluster().enabled()) {
             return RejectionCause.CLUSTER_DISABLED;
         }
-        return cluster.noDirectorCause(lastChoice);
+        return lacksTenantAt(cluster.cluster())
+                ? RejectionCause.TOKEN_ATTRIBUTE_MISSING
+                : cluster.noDirectorCause(lastChoice);
     }
 
     @Override
@@ -212,10 +218,16 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         return clusters.cluster(exchange.routed().cluster());
     }
 
+    /// Whether the exports of Devices would lack a tenant. No Director is selected then, so their messages wait.
+    private boolean lacksTenantAt(Cluster cluster) {
+        return exportsOtlp && cluster.service(exchange.routed().service()).failsWithoutToken();
+    }
+
     private @Nullable ServicePools service() {
         var service = clusters.service(exchange.routed());
         return service != null
                         && service.rotation().cluster().cluster().enabled()
+                        && !lacksTenantAt(service.rotation().cluster().cluster())
                         && mayUseDirectors.test(clusters.appliedSnapshot())
                 ? service
                 : null;

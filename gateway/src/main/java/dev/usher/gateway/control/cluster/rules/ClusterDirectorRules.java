@@ -176,14 +176,17 @@ final class ClusterDirectorRules {
     }
 
     /// Adds a violation for each problem between the cluster's services and a listener that sends them OTLP. It
-    /// reports only problems that the request adds, as a listener may have come after the cluster.
+    /// reports only problems that the request adds, as a listener may have come after the cluster. A tenant
+    /// from tokens is a problem only if Devices are registered in the cluster.
     private static void checkOtlpServices(
             ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
         var row = context.cluster(settings.name());
         List<ClusterSettings> before = row == null ? List.of() : List.of(row.settings());
+        boolean hasDevices = context.devices().stream()
+                .anyMatch(device -> device.address() != null && settings.name().equals(device.cluster()));
         for (var listener : context.declared().listenerSettings()) {
-            var known = OtlpServiceCheck.problems(listener, before);
-            OtlpServiceCheck.problems(listener, List.of(settings)).stream()
+            var known = OtlpServiceCheck.problems(listener, before, _ -> hasDevices);
+            OtlpServiceCheck.problems(listener, List.of(settings), _ -> hasDevices).stream()
                     .filter(problem -> !known.contains(problem))
                     .forEach(problem -> violations.addAt("services", Code.INVALID_VALUE, problem));
         }

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.cluster.rules;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.core.config.OtlpServiceCheck;
 import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -34,6 +35,7 @@ public final class DeviceRules {
         CommonRules.checkLimit(context.devices(), COUNT_MAX, "Devices", violations);
         checkAddress(context, row.address(), violations);
         checkAssignment(context, row, violations);
+        checkTenant(context, row, violations);
         ServiceWarnings.addOfDevice(context, row, violations);
         return violations.hasNoErrors() ? row : null;
     }
@@ -60,6 +62,7 @@ public final class DeviceRules {
             warnIfTrafficStays(context, before, after, violations);
         }
         if (!Objects.equals(after.cluster(), before.cluster()) || !Objects.equals(after.address(), before.address())) {
+            checkTenant(context, after, violations);
             ServiceWarnings.addOfDevice(context, after, violations);
         }
         return violations.hasNoErrors() ? after : null;
@@ -87,6 +90,23 @@ public final class DeviceRules {
                     "cluster",
                     Code.TRAFFIC_NOT_STEERED,
                     "Traffic will not move " + direction + cluster + ", because " + reason);
+        }
+    }
+
+    /// Adds a violation if the Device's messages would be exported to its cluster without a tenant.
+    private static void checkTenant(ValidationContext context, DeviceRow device, RuleViolationCollector violations) {
+        var name = device.cluster();
+        if (name == null || device.address() == null) {
+            return;
+        }
+        var declared = context.declared().cluster(name);
+        var stored = context.cluster(name);
+        var cluster = declared == null && stored != null ? stored.settings() : declared;
+        if (cluster != null) {
+            context.declared().listenerSettings().stream()
+                    .flatMap(listener -> OtlpServiceCheck.problemsOfDevices(listener, cluster).stream())
+                    .findFirst()
+                    .ifPresent(problem -> violations.addAt("cluster", Code.INVALID_VALUE, problem));
         }
     }
 

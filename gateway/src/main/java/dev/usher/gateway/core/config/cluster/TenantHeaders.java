@@ -32,16 +32,25 @@ public final class TenantHeaders {
 
     private TenantHeaders() {}
 
-    /// Returns the normalised names of the tenant headers that a service with these settings removes from
-    /// requests; empty if it sets no tenant.
-    public static List<String> removedBy(HeaderSettings headers, @Nullable PathPrefix prefix) {
-        boolean setsTenant = (prefix != null && hasTenant(prefix))
-                || headers.set().entrySet().stream().anyMatch(set -> isTenant(set.getKey(), set.getValue()));
-        return setsTenant ? TABLE.stream().map(TenantHeader::name).toList() : List.of();
+    /// Returns the normalised names of the tenant headers, which a cluster with tenants removes from requests.
+    public static List<String> names() {
+        return TABLE.stream().map(TenantHeader::name).toList();
     }
 
-    private static boolean hasTenant(PathPrefix prefix) {
-        return ATTRIBUTE.equals(prefix.attribute()) || PATHS.stream().anyMatch(prefix.before()::endsWith);
+    /// Whether a service with these settings tells its Directors a tenant.
+    public static boolean setsTenant(HeaderSettings headers, @Nullable PathPrefix prefix) {
+        return hasTenant(prefix)
+                || headers.set().entrySet().stream().anyMatch(set -> isTenant(set.getKey(), set.getValue()));
+    }
+
+    static boolean hasTenant(@Nullable PathPrefix prefix) {
+        return prefix != null
+                && (ATTRIBUTE.equals(prefix.attribute()) || PATHS.stream().anyMatch(prefix.before()::endsWith));
+    }
+
+    /// Whether setting this header names the tenant or a part of it.
+    static boolean isPartOfTenant(String header, HeaderSource source) {
+        return isTenant(header, source) || names().contains(HeaderNames.fold(header));
     }
 
     /// Whether setting this header names the tenant. A fixed part of a tenant leaves the other part to the client.

@@ -209,7 +209,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
         void send() {
             var to = route(original);
-            if (to != null && Authoriser.canSetHeaders(to) && openFiles.tryTakeFromFirstHalf(1)) {
+            if (to != null && Authoriser.canSetHeaders(to, request.head()) && openFiles.tryTakeFromFirstHalf(1)) {
                 sent.add(this);
                 sinceNanos = state.http.loop.clock.exactNanos();
                 all.addLast(this);

@@ -169,7 +169,7 @@ public final class HttpPipeline {
                 }
                 var trial = state.fallbacks.forTrial(
                         exchange.authenticated(), exchange.requestHead().isUpload());
-                if (trial != null && Authoriser.canSetHeaders(trial)) {
+                if (trial != null && Authoriser.canSetHeaders(trial, exchange.requestHead())) {
                     exchange.sendAsTrial(trial);
                 }
                 copier.accept(exchange);

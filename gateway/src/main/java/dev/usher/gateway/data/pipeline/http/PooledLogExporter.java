@@ -104,7 +104,7 @@ public record PooledLogExporter(ListenerContext listener, EventLoopState state) 
         public void connectUpstream(HttpExchange exchange) {
             if (!directors.isSelectable(endpoint) || exchange.triedDirectors().any()) {
                 exchange.reject(RejectionCause.ROUTE_CHANGED);
-            } else if (Authoriser.canSetHeaders(exchange.authenticated())) {
+            } else if (Authoriser.canSetHeaders(exchange.authenticated(), exchange.requestHead())) {
                 UpstreamConnector.connectTo(
                         endpoint.director(), state.clusters, listener.settings().timeouts(), exchange);
             } else {

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OtlpSettingsTest {
+    private static final String OWN_TENANT = "headers: {set: {X-Tenant: devices}}";
     private static final String FILE = """
             version: 1
             listeners:
@@ -18,7 +19,7 @@ class OtlpSettingsTest {
               - {name: a, type: pool, directors: [{name: a-1, address: 127.0.0.1, services: {logs: 1, agents: 1}}],
                  services: {agents: {headers: {set: {X-Tenant: {token_attribute: tenant}}}}, logs: {%s}}}
               - {name: b, type: pool, directors: [{name: b-1, address: 127.0.0.1, services: {logs: 2, whole: 3}}],
-                 services: {whole: {path_prefix: '/{tenant}'}}}
+                 services: {whole: {path_prefix: '/{tenant}'}, logs: {path_prefix: /devices}}}
             """;
 
     @ParameterizedTest
@@ -29,7 +30,7 @@ class OtlpSettingsTest {
             """)
     void whatGoesWithOtlpIsReadWithoutAWarning(String keys) {
         var file =
-                FILE.formatted(keys, "copy_to: {cluster: b, service: logs}", "compression: gzip, path_prefix: /otlp");
+                FILE.formatted(keys, "copy_to: {cluster: b, service: logs}", OWN_TENANT + ", compression: gzip, path_prefix: /otlp");
 
         var read = GatewayConfiguration.parse("test.yaml", file, Path.of(""), _ -> null);
 
@@ -57,7 +58,7 @@ class OtlpSettingsTest {
             udp, session: request_reply                   | session: request_reply (expected: none or source
             """)
     void aKeyThatCannotGoWithOtlpIsOneMistake(String keys, String mistake) {
-        assertThatThrownBy(() -> read(FILE.formatted(keys, "", "")))
+        assertThatThrownBy(() -> read(FILE.formatted(keys, "", OWN_TENANT)))
                 .hasMessageContainingAll(mistake, "director_protocol: otlp_http")
                 .hasMessageNotContaining("2. ");
     }
@@ -65,9 +66,10 @@ class OtlpSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             copy_to: {cluster: b, service: logs, source_address: proxy_v2} | '' | copy_to.source_address: proxy_v2 (expected: none or
-            copy_to: {cluster: b, service: whole}  | '' | path is /{tenant} (expected: a fixed path
-            fallback: {cluster: b, service: whole} | '' | path is /{tenant} (expected: a fixed path
+            copy_to: {cluster: b, service: whole}  | headers: {set: {X-Tenant: a}} | path is /{tenant} (expected: a fixed path
+            fallback: {cluster: b, service: whole} | headers: {set: {X-Tenant: a}} | path is /{tenant} (expected: a fixed path
             '' | headers: {set: {X-Org: {token_attribute: org}}} | header X-Org comes from a token
+            '' | '' | header X-Tenant comes from a token (expected: a text or a secret in services.logs.headers.set
             '' | headers: {set: {Content-Encoding: gzip}} | give the service compression: gzip
             '' | path_prefix: /otlp/v1/logs/ | (expected: /otlp, as the gateway adds /v1/logs)
             '' | path_prefix: /v1/logs       | (expected: no path, as

@@ -311,7 +311,7 @@ class IdentityHeadersIT {
             var reply = client.send("GET / HTTP/1.1\r\nHost: a\r\nX-API-Key: key-none\r\n" + FORGED + "\r\n")
                     .reply();
 
-            assertThat(reply.status()).isEqualTo(403);
+            assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.code()).isEqualTo("token_attribute_missing");
             assertThat(director.received()).isEmpty();
         }

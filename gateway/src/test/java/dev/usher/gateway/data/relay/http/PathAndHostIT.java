@@ -121,8 +121,8 @@ class PathAndHostIT {
         "/%252e%252e/x, key-a, 400",
         "/a/..;/x, key-a, 400",
         "/bare/%c0%ae./x, key-a, 400",
-        "/v1/m, key-none, 403",
-        "/v1/m, key-odd, 403"
+        "/v1/m, key-none, 503",
+        "/v1/m, key-odd, 503"
     })
     void aRequestThatCouldLeaveItsPrefixIsRefused(String path, String key, int status) throws IOException {
         try (var director = StubDirector.answering("d");

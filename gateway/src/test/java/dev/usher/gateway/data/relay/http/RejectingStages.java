@@ -102,7 +102,7 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
-    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange) {
+    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange, RoutableRequest request) {
         return null;
     }
 

@@ -217,7 +217,7 @@ public final class HttpExchange extends RelayedExchange {
         if (outcome == null || routeChanged) {
             return false;
         }
-        var moved = stages().authoriser().authoriseAtFallback(authenticated());
+        var moved = stages().authoriser().authoriseAtFallback(authenticated(), requestHead());
         if (moved == null || !mayGoTo(moved)) {
             return false;
         }

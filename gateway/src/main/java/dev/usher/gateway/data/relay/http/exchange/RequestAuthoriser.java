@@ -57,7 +57,7 @@ public interface RequestAuthoriser {
 
     /// Returns `exchange` rerouted to the fallback of its route, or null if no fallback can take it.
     @Nullable
-    AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange);
+    AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange, RoutableRequest request);
 
     /// Why an exchange in flight is no longer allowed, for example as its token has expired; null while it is.
     @Nullable

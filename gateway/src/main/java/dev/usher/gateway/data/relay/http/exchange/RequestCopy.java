@@ -24,6 +24,10 @@ public final class RequestCopy extends OwnRequest {
                 new ArrayList<>(of.authenticated().routed().headers().replaced());
     }
 
+    public HttpHead head() {
+        return head;
+    }
+
     /// Sends the copy of the request with `body` along the route `to`, without the sender's token, and returns
     /// its exchange. Must not be called while a request is being parsed.
     ///

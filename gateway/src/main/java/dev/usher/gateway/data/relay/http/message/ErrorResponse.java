@@ -47,8 +47,8 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     "The access token is not valid for this listener or from this source address."),
             problem(
                     RejectionCause.TOKEN_ATTRIBUTE_MISSING,
-                    403,
-                    "The access token lacks an attribute that this service needs, or its value cannot be used in a path."),
+                    503,
+                    "The gateway has no tenant for this request, or its token lacks an attribute that this service needs."),
             problem(RejectionCause.JWT_TOO_LARGE, 401, "The JWT is longer than 8KiB."),
             problem(
                     RejectionCause.JWT_MALFORMED,

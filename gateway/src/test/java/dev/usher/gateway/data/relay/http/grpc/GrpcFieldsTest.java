@@ -43,7 +43,6 @@ class GrpcFieldsTest {
             RejectionCause.JWT_NOT_YET_VALID,
             RejectionCause.JWT_SUBJECT,
             RejectionCause.JWT_CLAIM,
-            RejectionCause.TOKEN_ATTRIBUTE_MISSING,
             RejectionCause.ACL_DENIED,
             RejectionCause.NO_ROUTE,
             RejectionCause.BODY_TOO_LARGE,
