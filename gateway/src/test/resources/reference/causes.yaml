@@ -60,7 +60,6 @@ never with:
   tls_handshake_failed: gRPC, WebSocket, UDP
   tls_on_plain_syslog: HTTP, gRPC, WebSocket, UDP
   token_ambiguous: UDP
-  token_attribute_missing: "TCP, UDP"
   token_expired: UDP
   token_revoked: UDP
   token_scope: UDP
@@ -117,7 +116,7 @@ meanings:
   tls_on_plain_syslog: A connection to a syslog listener without TLS began with a TLS handshake.
   tls_handshake_failed: The TLS handshake between the client and the gateway failed or took longer than `timeouts.handshake`.
   token_ambiguous: "The target has `cluster_of: token`, and two clusters accept the token or JWT."
-  token_attribute_missing: "The access token is valid, but lacks an attribute that the service sends as a header or in its `path_prefix`. In a path, the attribute must be one plain segment, and a request without a token is refused too."
+  token_attribute_missing: "The gateway cannot tell the Director the tenant, or another attribute that the service sends as a header or in its `path_prefix`. The request has no token, its token lacks the attribute, or the service cannot take the tenant of its cluster. In a path, the attribute must be one plain segment. Messages of Devices wait instead."
   token_expired: The access token is known, but its expiry date has passed.
   token_missing: The listener or the cluster requires an access token, and the client sent none.
   token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open. The same holds for a JWT's issuer or subject.
@@ -176,7 +175,7 @@ remedies:
   tls_on_plain_syslog: Point the sender at a listener with `tls`, or turn its TLS off.
   tls_handshake_failed: Read `detail` in the access log. Check that the client trusts the listener's certificate, supports its TLS versions and ciphers, and presents a certificate if `tls.client_ca_file` is set.
   token_ambiguous: "`usher explain` names the two clusters. Remove the token from one, or give their issuers different subjects or audiences."
-  token_attribute_missing: "`usher explain --token NAME` names the attribute. Add it in the configuration file, or with `usher edit token NAME --cluster CLUSTER`."
+  token_attribute_missing: "`usher explain --token NAME` names the attribute or the key to write. Add an attribute in the configuration file, or with `usher edit token NAME --cluster CLUSTER`."
   token_expired: Create a new token with `usher create token`, and give it to the client. `usher_token_not_after_seconds` shows which tokens expire next. A sender with an expired JWT does not read its renewed token; restart or update it.
   token_missing: "Let the client send `Authorization: Bearer TOKEN`. For Devices that cannot send a token, set `token: not_required` on their listener, and restrict them by address."
   token_revoked: Nothing, if the client is meant to be locked out. Otherwise give it a new token.

@@ -4,7 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
 
-/// Why spooled messages whose target is gone cannot follow their Device's present route.
+/// Why spooled messages whose target is gone, or has no tenant for them, cannot follow their Device's present route.
 public sealed interface BlockedReplay {
     /// The Device whose messages hold up their queue.
     IpAddress device();
@@ -18,6 +18,9 @@ public sealed interface BlockedReplay {
     record ClusterDisabled(IpAddress device, ClusterName cluster) implements BlockedReplay {}
 
     record ServiceMissing(IpAddress device, ClusterName cluster, ServiceName service) implements BlockedReplay {}
+
+    /// The messages would reach the service without a tenant.
+    record TenantMissing(IpAddress device, ClusterName cluster, ServiceName service) implements BlockedReplay {}
 
     record NoDirector(IpAddress device, ClusterName cluster) implements BlockedReplay {}
 }

@@ -47,6 +47,8 @@ record BacklogHold(
             case BlockedReplay.ClusterDisabled(var _, var cluster) -> waitFor + cluster + ", which is disabled";
             case BlockedReplay.ServiceMissing(var _, var cluster, var service) ->
                 waitFor + cluster + ", which lacks the service " + service;
+            case BlockedReplay.TenantMissing(var _, var cluster, var service) ->
+                waitFor + cluster + ", whose service " + service + " has no tenant for Devices";
             case BlockedReplay.NoDirector(var _, var cluster) -> waitFor + cluster + ", which has no Director left";
         };
         var nextStep = switch (blocked) {
@@ -56,6 +58,9 @@ record BacklogHold(
             case BlockedReplay.ClusterDisabled(var _, var cluster) -> enable(cluster);
             case BlockedReplay.ServiceMissing(var _, var cluster, var service) ->
                 "Add the service " + service + " with its port to each Director of " + cluster + ".";
+            case BlockedReplay.TenantMissing(var device, var _, var service) ->
+                "Register " + device + " as a Device of a pool with a fixed tenant in services." + service
+                        + ".headers.set, or lead the listener to another service that has one.";
             case BlockedReplay.NoDirector(var _, var cluster) ->
                 "Bring a Director back; usher get directors --cluster " + cluster + " says why each is out.";
         };

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline.syslog;
 
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
@@ -67,6 +68,9 @@ public final class SpoolRouter {
                     : new BlockedReplay.ClusterMissing(device, missing);
         }
         var cluster = routed.cluster();
+        if (lacksTenant(routed)) {
+            return new BlockedReplay.TenantMissing(device, cluster.name(), routed.service());
+        }
         if (cluster.name().equals(own)) {
             return null;
         }
@@ -79,8 +83,8 @@ public final class SpoolRouter {
     }
 
     /// Returns the route for the spooled messages of `source` in `queue`, or null if they have none. They stay with
-    /// the target of their queue while it exists and a route leads there. Otherwise they follow the present route
-    /// of their source, unless a token could have chosen their cluster.
+    /// the target of their queue while it exists, a route leads there and they lack no tenant there. Otherwise they
+    /// follow the present route of their source, unless a token could have chosen their cluster.
     public static @Nullable RoutedExchange route(
             String queue, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
         var current = Authoriser.routeSpooled(snapshot, policy, source, name);
@@ -89,7 +93,7 @@ public final class SpoolRouter {
         }
         int route = routeOfQueue(queue, policy);
         var own = route < 0 ? null : at(route, snapshot, policy, source);
-        if (own != null && hasService(own)) {
+        if (own != null && hasService(own) && !lacksTenant(own)) {
             return own;
         }
         // The token is not spooled, so nothing says that another cluster may have its messages. A cluster that is
@@ -121,6 +125,11 @@ public final class SpoolRouter {
 
     private static boolean mayBeOfToken(String queue, ListenerPolicy policy) {
         return RouteQueue.clusterOf(queue) != null && policy.table().tokenOwners() != null;
+    }
+
+    private static boolean lacksTenant(RoutedExchange routed) {
+        return routed.listener().syslogProtocol() == DirectorProtocol.OTLP_HTTP
+                && routed.cluster().service(routed.service()).failsWithoutToken();
     }
 
     private static boolean hasService(RoutedExchange routed) {
