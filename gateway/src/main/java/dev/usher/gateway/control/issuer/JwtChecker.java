@@ -10,6 +10,7 @@ import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
 import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -19,13 +20,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -112,8 +113,10 @@ public final class JwtChecker implements JwtVerifier {
 
     @Override
     public @Nullable JwtVerdict find(Question question) {
-        if (admitted.get(question) instanceof Admitted(var token)
-                && JwtRules.judgeAgain(question.cluster(), token) instanceof Admitted still) {
+        var cluster = question.cluster();
+        if (cluster != null
+                && admitted.get(question) instanceof Admitted(var token)
+                && JwtRules.judgeAgain(cluster, token) instanceof Admitted still) {
             return still;
         }
         var known = refused.get(question);
@@ -173,33 +176,29 @@ public final class JwtChecker implements JwtVerifier {
     }
 
     @Override
-    public List<ClusterName> standInsFor(Collection<Cluster> clusters, String jwt) {
-        return clusters.stream().allMatch(each -> each.issuers().isEmpty())
-                ? List.of()
-                : UnverifiedJwt.parse(jwt, parsed -> standInsFor(clusters, parsed), _ -> List.of());
+    public boolean isMeantForAny(Collection<Cluster> clusters, String jwt) {
+        var issuers = clusters.stream().flatMap(each -> each.issuers().stream()).toList();
+        return !issuers.isEmpty()
+                && UnverifiedJwt.parse(jwt, parsed -> issuers.stream().anyMatch(parsed::isMeantFor), _ -> false);
     }
 
-    private List<ClusterName> standInsFor(Collection<Cluster> clusters, UnverifiedJwt jwt) {
-        var standIns = new HashMap<IssuerSettings.KeySource, ClusterName>();
-        var ofSubject = new HashSet<IssuerSettings.KeySource>();
-        for (var cluster : clusters) {
-            boolean fits = cluster.issuers().stream().anyMatch(jwt::fits);
+    /// Returns one check for each source of keys that serves the JWT's issuer and audience, first for the sources
+    /// that have its key. Neither the checks' number nor their order depends on the subject. A cluster that accepts
+    /// the subject judges the claims if there is one, which spares a genuine JWT a second check.
+    private List<SignatureCheck> checksOfAllSources(UnverifiedJwt jwt, String text, IpAddress sender) {
+        var checks = new LinkedHashMap<IssuerSettings.KeySource, SignatureCheck>();
+        for (var cluster : snapshots.current().clusters().values()) {
             for (var issuer : cluster.issuers()) {
-                if (fits) {
-                    // The check for a cluster tries all its sources.
-                    ofSubject.add(issuer.keySource());
-                } else if (jwt.isMeantFor(issuer)) {
-                    standIns.merge(issuer.keySource(), cluster.name(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                if (jwt.isMeantFor(issuer) && (!checks.containsKey(issuer.keySource()) || jwt.fits(issuer))) {
+                    checks.put(
+                            issuer.keySource(),
+                            new SignatureCheck(cluster, List.of(issuer), sender, text, sources::get));
                 }
             }
         }
-        standIns.keySet().removeAll(ofSubject);
-        return standIns.entrySet().stream()
-                .sorted(Map.Entry.<IssuerSettings.KeySource, ClusterName>comparingByKey(
-                                Comparator.comparing(source -> !hasKeyOf(source, jwt)))
-                        .thenComparing(Map.Entry.comparingByValue()))
+        return checks.entrySet().stream()
+                .sorted(Comparator.comparing(each -> !hasKeyOf(each.getKey(), jwt)))
                 .map(Map.Entry::getValue)
-                .distinct()
                 .toList();
     }
 
@@ -282,14 +281,19 @@ public final class JwtChecker implements JwtVerifier {
     private final class Job {
 
         private final Question question;
-        private final SignatureCheck check;
-        private final int tokenBytes;
+        private final String jwt;
         private final Consumer<JwtVerdict> then;
+
+        /// One check for a question about a cluster, and otherwise one for each source of keys. Empty until the job
+        /// first runs.
+        private List<SignatureCheck> checks = List.of();
+
+        /// The refusals of the first checks, which have found no key that has signed the JWT.
+        private final List<Refused> refusals = new ArrayList<>();
 
         Job(Question question, String jwt, Consumer<JwtVerdict> then) {
             this.question = question;
-            this.check = new SignatureCheck(question, jwt, sources::get);
-            this.tokenBytes = jwt.length();
+            this.jwt = jwt;
             this.then = then;
         }
 
@@ -302,39 +306,82 @@ public final class JwtChecker implements JwtVerifier {
             Optional<JwtVerdict> verdict;
             try {
                 applySnapshot();
+                var cluster = question.cluster();
                 verdict = Optional.ofNullable(find(question))
-                        .or(() -> check.run(this::enqueue).map(this::remember));
+                        .or(() -> cluster == null ? checkAtAllSources() : checkAt(cluster));
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.ERROR, "a JWT could not be checked", e);
+                queue.onFailed(question.source(), checks.stream().anyMatch(SignatureCheck::hasTriedKey));
                 verdict = Optional.of(remember(
                         new Refused(RejectionCause.INTERNAL_ERROR, e.getClass().getName())));
             }
             if (verdict.isPresent()) {
-                queue.release(question.source(), CHECK_BYTES + tokenBytes);
+                queue.release(question.source(), CHECK_BYTES + jwt.length());
                 then.accept(verdict.get());
+            }
+        }
+
+        private Optional<JwtVerdict> checkAt(Cluster cluster) {
+            if (checks.isEmpty()) {
+                checks = List.of(new SignatureCheck(cluster, cluster.issuers(), question.source(), jwt, sources::get));
+            }
+            var verdict = checks.getFirst().run(this::enqueue);
+            if (verdict.orElse(null) instanceof Refused refusal) {
+                countFailure(checks.getFirst(), refusal);
+            }
+            return verdict.map(this::remember);
+        }
+
+        /// Tries the sources of keys until one has signed the JWT. The sender's failures count only if none has,
+        /// because a genuine JWT may fail at other sources first, and may be meant for a later route.
+        private Optional<JwtVerdict> checkAtAllSources() {
+            if (checks.isEmpty()) {
+                checks = UnverifiedJwt.parse(
+                        jwt, parsed -> checksOfAllSources(parsed, jwt, question.source()), _ -> List.of());
+            }
+            while (refusals.size() < checks.size()) {
+                var check = checks.get(refusals.size());
+                var verdict = check.run(this::enqueue).orElse(null);
+                if (verdict == null) {
+                    return Optional.empty();
+                }
+                if (verdict instanceof Admitted) {
+                    admitted.put(
+                            new Question(check.cluster(), question.digest(), question.source()), verdict, jwt.length());
+                }
+                if (check.isSigned() || !(verdict instanceof Refused refusal)) {
+                    return Optional.of(remember(SIGNED));
+                }
+                refusals.add(refusal);
+            }
+            for (int i = 0; i < checks.size(); i++) {
+                countFailure(checks.get(i), refusals.get(i));
+            }
+            return Optional.of(remember(Refused.mostDoubtful(refusals)));
+        }
+
+        private void countFailure(SignatureCheck check, Refused refusal) {
+            // An outage of the issuer is no fault of the sender.
+            if (refusal.cause() != RejectionCause.JWT_KEYS_UNAVAILABLE || check.hasTriedKey()) {
+                queue.onFailed(question.source(), check.hasTriedKey());
             }
         }
 
         private JwtVerdict remember(JwtVerdict verdict) {
             if (!(verdict instanceof Refused(var cause, var _, var _))) {
-                admitted.put(question, verdict, tokenBytes);
+                admitted.put(question, verdict, jwt.length());
                 return verdict;
             }
             boolean isFinal = cause != RejectionCause.JWT_UNCHECKED && cause != RejectionCause.JWT_KEYS_UNAVAILABLE;
-            // An outage of the issuer is no fault of the sender, nor is a genuine JWT that a later route may take.
-            boolean isBlameless = cause == RejectionCause.JWT_KEYS_UNAVAILABLE
-                    ? !check.hasTriedKey()
-                    : cause == RejectionCause.JWT_SUBJECT && question.ofStandIn();
-            if (!isBlameless) {
-                queue.onFailed(question.source(), check.hasTriedKey());
-            }
-            var current = snapshots.current().cluster(question.cluster().name());
-            if (isFinal
-                    && current != null
-                    && current.issuers().equals(question.cluster().issuers())) {
-                refused.put(question, verdict, tokenBytes);
+            if (isFinal && !checks.isEmpty() && checks.stream().allMatch(this::hasCurrentIssuers)) {
+                refused.put(question, verdict, jwt.length());
             }
             return verdict;
+        }
+
+        private boolean hasCurrentIssuers(SignatureCheck check) {
+            var current = snapshots.current().cluster(check.cluster().name());
+            return current != null && current.issuers().equals(check.cluster().issuers());
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
-import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -23,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SignatureCheck {
 
     private final Cluster cluster;
+    private final List<IssuerSettings> issuers;
     private final IpAddress sender;
     private final String text;
     private final Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources;
@@ -31,13 +31,20 @@ final class SignatureCheck {
     private final Map<IssuerKeys, Long> marks = new HashMap<>();
 
     private boolean triedKey;
+    private boolean signed;
 
+    /// Creates a check against the keys of some or all of the cluster's issuers.
+    ///
+    /// @param issuers the issuers whose keys are tried
     SignatureCheck(
-            JwtVerifier.Question question,
+            Cluster cluster,
+            List<IssuerSettings> issuers,
+            IpAddress sender,
             String text,
             Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources) {
-        this.cluster = question.cluster();
-        this.sender = question.source();
+        this.cluster = cluster;
+        this.issuers = issuers;
+        this.sender = sender;
         this.text = text;
         this.sources = sources;
     }
@@ -54,8 +61,17 @@ final class SignatureCheck {
         return triedKey;
     }
 
+    /// Whether a current key of an issuer has signed the JWT, whatever the cluster thinks of its claims.
+    boolean isSigned() {
+        return signed;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
     private @Nullable JwtVerdict judge(UnverifiedJwt jwt, Runnable again) {
-        var candidates = cluster.issuers().stream()
+        var candidates = issuers.stream()
                 .filter(each -> each.issuer().equals(jwt.issuer()))
                 .map(IssuerSettings::keySource)
                 .distinct()
@@ -121,6 +137,7 @@ final class SignatureCheck {
             if (jwt.mayBeOf(key) && key.fits(jwt.algorithm())) {
                 triedKey = true;
                 if (key.hasSigned(jwt.signed())) {
+                    signed = true;
                     return JwtRules.judge(cluster, jwt.signedBy(key, keys.source, cluster.issuers()));
                 }
             }

@@ -18,7 +18,7 @@ final class VerdictCache {
     /// The estimated memory of an entry, without the claims of its token.
     private static final int ENTRY_BYTES = 600;
 
-    private record Id(ClusterName cluster, TokenDigest digest) {}
+    private record Id(@Nullable ClusterName cluster, TokenDigest digest) {}
 
     private record Remembered(Id id, JwtVerdict verdict, long untilNanos, int bytes) {}
 
@@ -64,6 +64,7 @@ final class VerdictCache {
     }
 
     private static Id idOf(JwtVerifier.Question question) {
-        return new Id(question.cluster().name(), question.digest());
+        var cluster = question.cluster();
+        return new Id(cluster == null ? null : cluster.name(), question.digest());
     }
 }

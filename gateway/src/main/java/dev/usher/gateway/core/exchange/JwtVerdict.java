@@ -1,6 +1,8 @@
 package dev.usher.gateway.core.exchange;
 
 import dev.usher.gateway.core.snapshot.Token;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,30 @@ public sealed interface JwtVerdict {
 
         private static final int SHOWN_MAX = 120;
 
+        private static final Refused NO_CLUSTER = new Refused(
+                RejectionCause.TOKEN_UNKNOWN, "no cluster accepts the issuer, the audience and the subject of the JWT");
+
         public Refused(RejectionCause cause, String detail) {
             this(cause, detail, null);
+        }
+
+        /// Returns the one of `refusals` that leaves most doubt whether the JWT is genuine. For an empty list, it
+        /// returns the refusal of a JWT that is meant for no cluster.
+        public static Refused mostDoubtful(List<Refused> refusals) {
+            return refusals.stream()
+                    .max(Comparator.comparingInt(Refused::doubt))
+                    .orElse(NO_CLUSTER);
+        }
+
+        /// Returns a rank above 0 for the refusal of a JWT that may be genuine, and must therefore reach no later
+        /// route: it cannot be checked now, or a withdrawn key has signed it. All other refusals have 0.
+        public int doubt() {
+            return switch (cause) {
+                case JWT_KEYS_UNAVAILABLE -> 3;
+                case JWT_UNCHECKED, JWT_LAPSED, INTERNAL_ERROR -> 2;
+                case JWT_KEY_UNKNOWN -> 1;
+                default -> 0;
+            };
         }
 
         /// Returns a refusal whose detail reads `field: value (expected: ...)`.

@@ -14,16 +14,16 @@ public interface JwtVerifier {
 
     int BYTES_MAX = 8 * 1024;
 
+    /// The verdict on a [Question] without a cluster if a key of some issuer has signed the JWT. It is a refusal,
+    /// as a signature alone admits nobody.
+    JwtVerdict.Refused SIGNED = new JwtVerdict.Refused(RejectionCause.TOKEN_UNKNOWN, "an issuer has signed the JWT");
+
     /// Identifies one verification: which JWT is presented to which cluster, and from which address.
     ///
+    /// @param cluster null to ask only whether any issuer for which the JWT is meant has signed it. The verdict is
+    ///     then [#SIGNED], or a refusal that does not depend on the JWT's subject.
     /// @param digest the digest of the JWT's text
-    /// @param ofStandIn whether the cluster is one of the [#standInsFor] the JWT, and so has to refuse its
-    ///     subject
-    record Question(Cluster cluster, TokenDigest digest, IpAddress source, boolean ofStandIn) {
-        public Question(Cluster cluster, TokenDigest digest, IpAddress source) {
-            this(cluster, digest, source, false);
-        }
-    }
+    record Question(@Nullable Cluster cluster, TokenDigest digest, IpAddress source) {}
 
     /// Returns the verdict if it is known without checking a signature, such as a cached one. Returns null if
     /// the JWT has to be verified.
@@ -40,10 +40,8 @@ public interface JwtVerifier {
     ///     that key
     List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt, boolean byKey);
 
-    /// Returns clusters that can check the signature of `jwt` but will refuse its subject: one for each source
-    /// of keys that serves the JWT's issuer and audience, but not its subject. The clusters that have the key
-    /// which the JWT names come first.
-    List<ClusterName> standInsFor(Collection<Cluster> clusters, String jwt);
+    /// Whether `jwt` names an issuer and an audience of any of the clusters. The signature is not checked.
+    boolean isMeantForAny(Collection<Cluster> clusters, String jwt);
 
     /// Verifies `jwt` in the background, and passes the verdict to `then`.
     ///

@@ -20,14 +20,12 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.policy.TokenOwner;
-import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +42,6 @@ final class ConnectionJwts {
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final Refused UNCHECKED =
             new Refused(RejectionCause.JWT_UNCHECKED, "the JWT has not been checked yet");
-
-    private static final Refused NO_ISSUER = new Refused(
-            RejectionCause.TOKEN_UNKNOWN, "no cluster accepts the issuer, the audience and the subject of the JWT");
 
     private final EventLoopState state;
     private byte[] lastBytes = {};
@@ -77,7 +72,7 @@ final class ConnectionJwts {
 
     StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken.Value sent, long nowMillis) {
         unchecked = null;
-        return switch (verdictOn(routed.accessCluster(), routed.source(), sent, false)) {
+        return switch (verdictOn(routed.accessCluster(), routed.source(), sent)) {
             case Refused(var cause, var detail, var sender) ->
                 new StageResult.Rejected<>(cause, routed, sender, detail);
             case Admitted(var token) ->
@@ -87,9 +82,8 @@ final class ConnectionJwts {
         };
     }
 
-    /// Returns the cluster that a JWT chooses, or why it chooses none. Only a JWT with a valid signature
-    /// chooses a cluster. Any other JWT is checked once against each source of keys for its issuer and
-    /// audience, so the answer to a forged one does not depend on whether a cluster has its subject.
+    /// Returns the cluster that a JWT chooses, or why it chooses none. The signature is checked before any cluster
+    /// is asked, so nothing that a forged JWT causes depends on its subject.
     StageResult<TokenOwner> ownerOf(
             PresentedToken.Value sent, ListenerPolicy policy, IpAddress source, long nowMillis) {
         unchecked = null;
@@ -97,17 +91,26 @@ final class ConnectionJwts {
         var refusals = new ArrayList<Refused>();
         var likely = addressedBy(sent, snapshot, true);
         var owners = ownersAmong(likely, sent, source, refusals);
+        if (owners.isEmpty()) {
+            // So far only known verdicts were looked up, and none of them proves the signature.
+            var ofCluster = unchecked;
+            unchecked = null;
+            var signature = verdictOnSignature(sent, snapshot, source);
+            if (!JwtVerifier.SIGNED.equals(signature)) {
+                return answerTo(signature);
+            }
+            unchecked = ofCluster;
+        }
         if (owners.isEmpty() && unchecked == null && !likely.clusters.isEmpty()) {
             // A new key, which is not fetched yet, may have the id of another issuer's key.
             owners = ownersAmong(addressedBy(sent, snapshot, false), sent, source, refusals);
         }
-        if (owners.isEmpty() && unchecked == null) {
-            addRefusalsOfOtherKeySources(sent, snapshot, source, refusals);
-        }
         if (unchecked != null) {
-            return new StageResult.Rejected<>(UNCHECKED.cause(), null, null, UNCHECKED.detail());
+            return answerTo(UNCHECKED);
         }
-        return owners.isEmpty() ? answerTo(refusals) : TokenOwner.choose(owners, policy, source, nowMillis);
+        return owners.isEmpty()
+                ? answerTo(Refused.mostDoubtful(refusals))
+                : TokenOwner.choose(owners, policy, source, nowMillis);
     }
 
     /// Returns those of the `addressed` clusters that find the JWT's signature valid. It stops at a cluster for
@@ -120,7 +123,7 @@ final class ConnectionJwts {
         var owners = new ArrayList<TokenOwner>(1);
         for (int i = 0; i < addressed.clusters.size() && unchecked == null; i++) {
             var cluster = Objects.requireNonNull(snapshot.cluster(addressed.clusters.get(i)));
-            switch (verdictOn(cluster, source, sent, false)) {
+            switch (verdictOn(cluster, source, sent)) {
                 case Admitted(var token) -> {
                     owners.add(new TokenOwner(cluster, token));
                     lastAddressed = addressed;
@@ -134,45 +137,24 @@ final class ConnectionJwts {
         return owners;
     }
 
-    /// Checks the JWT against the sources of keys that serve its issuer and audience only for other subjects,
-    /// and adds their refusals to `refusals`. Adds nothing if one of them finds the signature valid.
-    private void addRefusalsOfOtherKeySources(
-            PresentedToken.Value sent, ConfigurationSnapshot snapshot, IpAddress source, List<Refused> refusals) {
-        if (sent.length() > JwtVerifier.BYTES_MAX) {
-            return;
-        }
-        var standIns =
-                state.process.jwtVerifier().standInsFor(snapshot.clusters().values(), textOf(sent));
-        var added = new ArrayList<Refused>();
-        for (int i = 0; i < standIns.size() && unchecked == null; i++) {
-            var cluster = Objects.requireNonNull(snapshot.cluster(standIns.get(i)));
-            if (!(verdictOn(cluster, source, sent, true) instanceof Refused refused)
-                    || refused.cause() == RejectionCause.JWT_SUBJECT) {
-                return;
-            }
-            added.add(refused);
-        }
-        refusals.addAll(added);
+    /// Returns [JwtVerifier#SIGNED] if an issuer of any cluster has signed the JWT, and otherwise the refusal.
+    private Refused verdictOnSignature(PresentedToken.Value sent, ConfigurationSnapshot snapshot, IpAddress source) {
+        boolean isMeant = sent.length() <= JwtVerifier.BYTES_MAX
+                && state.process.jwtVerifier().isMeantForAny(snapshot.clusters().values(), textOf(sent));
+        return isMeant && lookUp(null, source, bytesOf(sent)) instanceof Refused verdict
+                ? verdict
+                : Refused.mostDoubtful(List.of());
     }
 
-    /// Returns the rejection for a JWT that no cluster has admitted. Its cause depends only on the causes among
-    /// `refusals` and not on their order, which the JWT's subject decides.
-    private static StageResult<TokenOwner> answerTo(List<Refused> refusals) {
-        var refusal = refusals.stream()
-                .max(Comparator.comparingInt(ConnectionJwts::doubt))
-                .orElse(NO_ISSUER);
-        var cause = doubt(refusal) > 0 ? refusal.cause() : RejectionCause.TOKEN_UNKNOWN;
+    /// Returns the rejection for a JWT that no cluster has admitted. Unless the JWT may be genuine, it counts as
+    /// an unknown token, so that a later route may take it.
+    private static StageResult<TokenOwner> answerTo(Refused refusal) {
+        var cause = refusal.doubt() > 0 ? refusal.cause() : RejectionCause.TOKEN_UNKNOWN;
         return new StageResult.Rejected<>(cause, null, null, refusal.detail());
     }
 
-    /// Returns a rank above 0 for the refusal of a JWT that may be genuine, and must therefore reach no later
-    /// route: it cannot be checked now, or a withdrawn key has signed it. All other refusals have 0.
-    private static int doubt(Refused jwt) {
-        return switch (jwt.cause()) {
-            case JWT_KEYS_UNAVAILABLE -> 3;
-            case JWT_KEY_UNKNOWN -> 1;
-            default -> RpcStatus.mayRetry(jwt.cause()) ? 2 : 0;
-        };
+    private static byte[] bytesOf(PresentedToken.Value sent) {
+        return Arrays.copyOfRange(sent.bytes(), sent.start(), sent.start() + sent.length());
     }
 
     private static String textOf(PresentedToken.Value sent) {
@@ -223,7 +205,7 @@ final class ConnectionJwts {
                         }));
     }
 
-    private JwtVerdict verdictOn(Cluster cluster, IpAddress source, PresentedToken.Value sent, boolean ofStandIn) {
+    private JwtVerdict verdictOn(Cluster cluster, IpAddress source, PresentedToken.Value sent) {
         if (lastToken != null && isLast(sent) && JwtRules.judgeAgain(cluster, lastToken) instanceof Admitted still) {
             lastToken = still.token();
             return still;
@@ -232,18 +214,26 @@ final class ConnectionJwts {
             return Refused.of(
                     RejectionCause.JWT_TOO_LARGE, "length", sent.length(), "at most " + JwtVerifier.BYTES_MAX);
         }
-        var bytes = Arrays.copyOfRange(sent.bytes(), sent.start(), sent.start() + sent.length());
-        var question =
-                new JwtVerifier.Question(cluster, TokenDigest.of(Sha256.create().digest(bytes)), source, ofStandIn);
-        var verdict = known(question);
-        if (verdict == null) {
-            unchecked = new Unchecked(question, new String(bytes, StandardCharsets.ISO_8859_1));
-            return UNCHECKED;
-        }
+        var bytes = bytesOf(sent);
+        var verdict = lookUp(cluster, source, bytes);
         if (verdict instanceof Admitted(var token)) {
             lastAddressed = null;
             lastBytes = bytes;
             lastToken = token;
+        }
+        return verdict;
+    }
+
+    /// Returns the known verdict on a JWT, or else notes that the JWT has to be checked.
+    ///
+    /// @param cluster null to ask only for the signature
+    private JwtVerdict lookUp(@Nullable Cluster cluster, IpAddress source, byte[] jwt) {
+        var question =
+                new JwtVerifier.Question(cluster, TokenDigest.of(Sha256.create().digest(jwt)), source);
+        var verdict = known(question);
+        if (verdict == null) {
+            unchecked = new Unchecked(question, new String(jwt, StandardCharsets.ISO_8859_1));
+            return UNCHECKED;
         }
         return verdict;
     }
@@ -253,7 +243,7 @@ final class ConnectionJwts {
     private @Nullable JwtVerdict known(JwtVerifier.Question question) {
         return switch (awaited.get(keyOf(question))) {
             case Refused refused -> refused;
-            case Admitted(var token) -> JwtRules.judgeAgain(question.cluster(), token);
+            case Admitted(var token) -> JwtRules.judgeAgain(Objects.requireNonNull(question.cluster()), token);
             case null -> state.process.jwtVerifier().find(question);
         };
     }
@@ -262,7 +252,8 @@ final class ConnectionJwts {
     /// cluster belongs to it because the connection's next request may be read meanwhile, and go to another
     /// cluster.
     private static List<?> keyOf(JwtVerifier.Question question) {
-        return List.of(question.cluster().name(), question.digest());
+        var cluster = question.cluster();
+        return cluster == null ? List.of(question.digest()) : List.of(cluster.name(), question.digest());
     }
 
     /// Whether `sent` equals the last admitted JWT of this connection. It compares all bytes and never stops at
