@@ -36,6 +36,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
@@ -124,7 +125,21 @@ public final class TestCertificates {
     }
 
     public String revocationList(Instant nextUpdate, IssuedCertificate... revoked) {
-        var builder = new X509v2CRLBuilder(name, Date.from(NOT_BEFORE)).setNextUpdate(Date.from(nextUpdate));
+        return signed(new X509v2CRLBuilder(name, Date.from(NOT_BEFORE)).setNextUpdate(Date.from(nextUpdate)), revoked);
+    }
+
+    /// A revocation list as PEM, issued `seconds` after [#NOT_BEFORE].
+    ///
+    /// @param number the list's CRL number; 0 for none
+    public String revocationList(int number, int seconds, IssuedCertificate... revoked) throws IOException {
+        var builder = new X509v2CRLBuilder(name, Date.from(NOT_BEFORE.plusSeconds(seconds)));
+        if (number > 0) {
+            builder.addExtension(Extension.cRLNumber, false, new CRLNumber(BigInteger.valueOf(number)));
+        }
+        return signed(builder, revoked);
+    }
+
+    private String signed(X509v2CRLBuilder builder, IssuedCertificate... revoked) {
         for (var issued : revoked) {
             builder.addCRLEntry(issued.leaf().getSerialNumber(), Date.from(NOT_BEFORE), 0);
         }

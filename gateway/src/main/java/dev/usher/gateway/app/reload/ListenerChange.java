@@ -19,6 +19,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -107,6 +108,13 @@ public final class ListenerChange {
             var now = SystemInstantSource.INSTANCE.instant();
             CertificateLoadException.throwIfAny(
                     ValidCertificates.among(inUse, now).refusals(CertificateUse.at(place, loaded.uses()), now));
+            var replaced = listener.kept != null
+                    ? listener.kept
+                    : findEnding(old -> !Collections.disjoint(placeOf(old.settings()), place));
+            var earlier = replaced == null ? null : replaced.certificates();
+            if (earlier != null) {
+                loaded.checkListsAgainst(earlier);
+            }
         }
     }
 

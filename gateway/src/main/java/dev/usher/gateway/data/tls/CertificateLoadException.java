@@ -4,6 +4,7 @@ import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.ValidCertificates;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Thrown when certificates cannot be loaded, with all problems found in them.
 public final class CertificateLoadException extends Exception {
@@ -41,10 +42,16 @@ public final class CertificateLoadException extends Exception {
     /// @param prefix the text with which the exception's message begins
     public static void throwIfAny(String prefix, List<ValidCertificates.Refusal> refusals)
             throws CertificateLoadException {
-        if (!refusals.isEmpty()) {
-            var problems =
-                    refusals.stream().map(each -> each.certificate().problem()).distinct();
-            throw new CertificateLoadException(prefix, problems.toList(), refusals);
+        throwIfAny(prefix, refusals, List.of());
+    }
+
+    /// Throws an exception with the problems of `refusals` and with `others`, unless both lists are empty.
+    static void throwIfAny(String prefix, List<ValidCertificates.Refusal> refusals, List<String> others)
+            throws CertificateLoadException {
+        var ofDates = refusals.stream().map(each -> each.certificate().problem());
+        var problems = Stream.concat(ofDates, others.stream()).distinct().toList();
+        if (!problems.isEmpty()) {
+            throw new CertificateLoadException(prefix, problems, refusals);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.foundation.pem.ValidityPeriod;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientCertificateVerifier implements X509TrustManager {
     private static final Logger LOG = System.getLogger(ClientCertificateVerifier.class.getName());
     private static final int LIST_BYTES_MAX = 16 << 20;
+    private static final String CRL_NUMBER = "2.5.29.20";
 
     private final Path authorityFile;
     private final List<X509Certificate> authorities;
@@ -142,9 +144,12 @@ public final class ClientCertificateVerifier implements X509TrustManager {
     }
 
     private static boolean hasSigned(X509Certificate authority, X509CRL list) {
+        if (!authority.getSubjectX500Principal().equals(list.getIssuerX500Principal())) {
+            return false;
+        }
         try {
             list.verify(authority.getPublicKey());
-            return authority.getSubjectX500Principal().equals(list.getIssuerX500Principal());
+            return true;
         } catch (GeneralSecurityException _) {
             return false;
         }
@@ -179,22 +184,55 @@ public final class ClientCertificateVerifier implements X509TrustManager {
         }
     }
 
-    /// Logs a warning for each revocation list that is older than the same issuer's list in `earlier`. An older
-    /// list, as from a backup, admits clients that were revoked since.
-    void warnOfListsOlderThan(ClientCertificateVerifier earlier) {
-        for (var list : lists) {
-            if (earlier.lists.stream()
-                    .anyMatch(old -> old.getIssuerX500Principal().equals(list.getIssuerX500Principal())
-                            && old.getThisUpdate()
-                                    .toInstant()
-                                    .isAfter(list.getThisUpdate().toInstant()))) {
-                LOG.log(
-                        Level.WARNING,
-                        "the revocation list of {0} is older than the one that it replaces;"
-                                + " later revocations no longer hold",
-                        list.getIssuerX500Principal());
-            }
+    /// Returns the authorities whose revocation list is older here than in `earlier`, or is missing here. Such a
+    /// list, as from a backup, would admit clients that were revoked since.
+    private List<X509Certificate> setBackFrom(ClientCertificateVerifier earlier) {
+        return authorities.stream()
+                .filter(authority -> earlier.listsOf(authority)
+                        .anyMatch(known -> listsOf(authority).allMatch(list -> isOlder(list, known))))
+                .toList();
+    }
+
+    /// Returns a problem for each authority whose revocation list in `listFile` must not replace that in `earlier`.
+    List<String> olderListProblems(Path listFile, ClientCertificateVerifier earlier) {
+        return setBackFrom(earlier).stream()
+                .map(authority -> listFile + ": the revocation list of " + authority.getSubjectX500Principal()
+                        + (listsOf(authority).findAny().isEmpty() ? " is missing" : " is older than the one in use")
+                        + " (expected: a list that is at least as new, or a restart to use the file as it is)")
+                .distinct()
+                .toList();
+    }
+
+    /// Returns a copy in which each authority keeps its revocation lists from `earlier` if those are newer.
+    ClientCertificateVerifier withNewerListsOf(ClientCertificateVerifier earlier) {
+        var setBack = setBackFrom(earlier);
+        if (setBack.isEmpty()) {
+            return this;
         }
+        var newest = authorities.stream()
+                .flatMap(authority -> (setBack.contains(authority) ? earlier : this).listsOf(authority))
+                .distinct()
+                .toList();
+        return new ClientCertificateVerifier(authorityFile, authorities, newest);
+    }
+
+    private Stream<X509CRL> listsOf(X509Certificate authority) {
+        return lists.stream().filter(list -> hasSigned(authority, list));
+    }
+
+    /// Compares by the CRL numbers, which no wrong clock can disturb, and by the dates if those do not decide.
+    private static boolean isOlder(X509CRL list, X509CRL other) {
+        var number = numberOf(list);
+        var otherNumber = numberOf(other);
+        return number == null || otherNumber == null || number.equals(otherNumber)
+                ? list.getThisUpdate().toInstant().isBefore(other.getThisUpdate().toInstant())
+                : number.compareTo(otherNumber) < 0;
+    }
+
+    private static @Nullable BigInteger numberOf(X509CRL list) {
+        // The value is an integer of at most 20 bytes in an octet string, each with a header of two bytes.
+        var value = list.getExtensionValue(CRL_NUMBER);
+        return value == null || value.length <= 4 ? null : new BigInteger(1, value, 4, value.length - 4);
     }
 
     /// The validity period of the authority that expires last.

@@ -75,6 +75,13 @@ record ListenerCertificateFiles(
         return new ListenerCertificateFiles(taken, verifier);
     }
 
+    /// Returns a copy in which no revocation list is older than the same authority's list in `previous`.
+    ListenerCertificateFiles withNewerListsOf(ListenerCertificateFiles previous) {
+        return clientVerifier == null || previous.clientVerifier == null
+                ? this
+                : new ListenerCertificateFiles(certificates, clientVerifier.withNewerListsOf(previous.clientVerifier));
+    }
+
     /// Whether `certificate` is served to clients without a matching server name. That holds for the first
     /// certificate, and for any that can stand in for it, because it shares a name with the first or both have
     /// no name.

@@ -63,10 +63,6 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     private void use(ListenerCertificateFiles files) throws CertificateLoadException {
         var loaded = new CertificatesByServerName(files, options, listener);
         var verifier = files.clientVerifier();
-        var earlier = clientVerifier;
-        if (verifier != null && earlier != null) {
-            verifier.warnOfListsOlderThan(earlier);
-        }
         // The certificates are set before the verifier, so that a connection whose handshake used the old
         // verifier is checked again.
         current = loaded;
@@ -126,13 +122,27 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     @Override
     public synchronized void reload() throws CertificateLoadException {
         List<ValidCertificates.Refusal> refusals;
+        List<String> olderLists;
         try {
-            refusals = replaceBy(ListenerCertificateFiles.read(options, clock.instant()));
+            var next = ListenerCertificateFiles.read(options, clock.instant());
+            olderLists = olderListProblems(next.clientVerifier(), clientVerifier);
+            refusals = replaceBy(next);
         } catch (CertificateLoadException problem) {
             reloadClientVerifier();
             throw problem;
         }
-        CertificateLoadException.throwIfAny(refusals);
+        CertificateLoadException.throwIfAny("", refusals, olderLists);
+    }
+
+    /// Throws if these certificates, which are to take the place of `earlier`, have an older revocation list.
+    public void checkListsAgainst(ReloadableCertificates earlier) throws CertificateLoadException {
+        CertificateLoadException.throwIfAny("", List.of(), olderListProblems(clientVerifier, earlier.clientVerifier));
+    }
+
+    private List<String> olderListProblems(
+            @Nullable ClientCertificateVerifier next, @Nullable ClientCertificateVerifier earlier) {
+        var file = options.revocationLists();
+        return file == null || next == null || earlier == null ? List.of() : next.olderListProblems(file, earlier);
     }
 
     /// Reloads only the client authorities and revocation lists, after a full reload has failed. A revocation must
@@ -147,13 +157,13 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         }
     }
 
-    /// Starts to serve `next`, except for the certificates that are refused for their dates, and returns those
-    /// refusals.
+    /// Starts to serve `next`, except for the certificates that are refused for their dates and for older
+    /// revocation lists. Returns the refusals of the certificates.
     private List<ValidCertificates.Refusal> replaceBy(ListenerCertificateFiles next) throws CertificateLoadException {
         var previous = loaded();
         var now = clock.instant();
         var refusals = ValidCertificates.among(uses(), now).refusals(next.uses(), now);
-        use(next.without(refusals, previous.files(), now));
+        use(next.without(refusals, previous.files(), now).withNewerListsOf(previous.files()));
         previous.release();
         var renewed = loaded().files().certificates().iterator();
         var warnings = new ArrayList<String>();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -233,6 +234,41 @@ class ListenerCertificatesIT {
         assertThat(presented.check(verifier, true, end)).isNull();
         assertThat(presented.check(verifier, true, end + 1)).isEqualTo("the client certificate has expired");
         assertThat(new PresentedCertificate(null).check(null, true, 0)).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 20, 0, 10", "200, 10, 100, 10", "200, 10, 100, 20", "200, 20, 0, 10"})
+    void anOlderListDoesNotReplaceANewerOne(int number, int seconds, int olderNumber, int olderSeconds)
+            throws Exception {
+        TestCertificates.write(listFile, authority.revocationList(number, seconds, agent));
+        try (var gateway = mutual("http").start()) {
+            TestCertificates.write(listFile, authority.revocationList(olderNumber, olderSeconds));
+            for (int i = 0; i < 2; i++) {
+                assertThatThrownBy(gateway::reloadCertificates).hasMessageContainingAll("ca.crl", "older", "restart");
+                assertRefused(gateway, authority.serverContext(agent));
+            }
+
+            TestCertificates.write(listFile, authority.revocationList(number + 1, seconds + 1));
+            gateway.reloadCertificates();
+            try (var client = RawClient.connectTls(gateway.port(), authority.serverContext(agent))) {
+                assertThat(client.get("/").status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void eachAuthorityKeepsItsNewestListWhileAnotherGetsANewOne() throws Exception {
+        var second = new TestCertificates("second", authority, TestCertificates.NOT_AFTER);
+        var ofSecond = second.issue(folder, "of-second");
+        TestCertificates.write(authorityFile, authority.caPem() + second.caPem());
+        TestCertificates.write(listFile, authority.revocationList(9, 0, agent) + second.revocationList(1, 0));
+        try (var gateway = mutual("http").start()) {
+            TestCertificates.write(listFile, second.revocationList(2, 0, ofSecond));
+
+            assertThatThrownBy(gateway::reloadCertificates).hasMessageContaining("missing");
+            assertRefused(gateway, authority.serverContext(agent));
+            assertRefused(gateway, authority.serverContext(ofSecond));
+        }
     }
 
     @Test
