@@ -151,6 +151,7 @@ control:
 store:
   # sqlite:path for one gateway, postgresql://user@host:port/database for several, with the parameters of
   # docs/operate/store.md; or ${file:...} with all of it. Default: sqlite:data/usher.db.
+  # Off loopback, the default of sslmode is verify-full. A database without TLS needs sslmode=disable.
   url: postgresql://usher@db.example.com:5432/usher?sslmode=verify-full
   # For PostgreSQL, unless the url contains it. Default: none.
   password: ${file:secrets/store-password}

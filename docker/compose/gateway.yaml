@@ -6,7 +6,7 @@ gateway:
   data_dir: /var/lib/usher/gateway
 
 store:
-  url: postgresql://usher@postgres:5432/usher
+  url: postgresql://usher@postgres:5432/usher?sslmode=disable
   password: ${file:/secrets/store-password}
   secret_key: ${file:/secrets/store-key}
 

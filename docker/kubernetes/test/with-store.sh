@@ -13,7 +13,7 @@ psql -q -U postgres -c 'select pg_reload_conf()' -c 'create database usher' >/de
 echo "directors: {image: '$IMAGE', args: [director, sample, '0.0.0.0:13133']}" >sample.yaml
 
 # shellcheck disable=SC2034 # The manual's commands use it.
-STORE_URL=postgresql://postgres@$node_address:5432/usher
+STORE_URL="postgresql://postgres@$node_address:5432/usher?sslmode=disable"
 run_manual "Install with a database" 's/=431[78]/=13133/g; s|manifests/chart|& -f sample.yaml|'
 kill $! # its port-forward, which would outlast the pod
 

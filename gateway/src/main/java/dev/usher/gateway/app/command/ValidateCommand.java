@@ -11,6 +11,7 @@ import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.server.LinuxOnlySettings;
 import dev.usher.gateway.data.tls.CertificateLoadException;
@@ -62,6 +63,10 @@ public final class ValidateCommand extends BaseCommand {
 
     private int validate(GatewayConfiguration configuration) {
         SourceFileNotes.of(configuration.clusters()).forEach(note -> err().println("note: " + note));
+        var store = configuration.store();
+        if (store != null && store.databaseLocation() instanceof DatabaseLocation.Postgresql database) {
+            database.notesOnImpliedChecks().forEach(note -> err().println("note: " + note));
+        }
         var now = Instant.ofEpochMilli(context().ticker().epochMillis());
         ClosedRoutes.notes(configuration, now).forEach(note -> err().println("note: " + note));
         ClosedRoutes.warnings(configuration, now).forEach(warning -> err().println("warning: " + warning));

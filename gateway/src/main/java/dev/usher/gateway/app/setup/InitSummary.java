@@ -101,11 +101,12 @@ record InitSummary(
                     "senders also need a client certificate, which the command above takes from client.crt and client.key");
         }
         var database = sharedDatabase();
-        if (database != null
-                && !database.servers().getFirst().isUnixSocket()
-                && !new HostAndPort(database.host(), database.port()).isLoopback()
-                && !"verify-full".equals(database.parameters().get("sslmode"))) {
-            notes.add("gateways do not verify the database's identity unless store.url has sslmode=verify-full");
+        if (database != null) {
+            notes.addAll(database.notesOnImpliedChecks());
+            if (database.servers().stream()
+                    .anyMatch(server -> !server.isLocal() && !database.sslMode(server).startsWith("verify-"))) {
+                notes.add("gateways do not verify the database's identity unless store.url has sslmode=verify-full");
+            }
         }
         return notes;
     }

@@ -118,12 +118,18 @@ public record OverviewSum(
                         List.of(name),
                         stale("gateway " + name + " " + why, "its traffic is not shown", "Check that gateway."))));
         if (estate.storeUnavailable()) {
+            var store = estate.local().sharedStore();
+            var tlsProblem = store == null ? "" : store.availability().tlsProblem();
             all.addAll(withKeys(
                     estate.coverage().gateways(),
                     stale(
-                            "the store does not answer, or takes no writes",
+                            tlsProblem.isEmpty()
+                                    ? "the store does not answer, or takes no writes"
+                                    : "the store cannot be verified",
                             "other gateways are not shown",
-                            "Ask each gateway directly. An API token works without the store.")));
+                            tlsProblem.isEmpty()
+                                    ? "Ask each gateway directly. An API token works without the store."
+                                    : "Mend this: " + tlsProblem + ". A changed store.url needs a new process.")));
         }
         var distinct = new LinkedHashMap<List<?>, SharedFinding>();
         all.stream()

@@ -53,15 +53,18 @@ public interface Store extends AutoCloseable {
     /// @param problem why the database is unreachable; empty if it is reachable
     /// @param writable whether the database is reachable and takes writes; operators see an outage otherwise
     /// @param changedNanos when `reachable` or `writable` last changed
+    /// @param tlsProblem why the database could not be verified, and the edit that mends it; empty if that is not
+    ///     the problem. Unlike `problem`, it does not tell where the database is.
     record Availability(
             boolean reachable,
             long sinceNanos,
             long lastSuccessNanos,
             String problem,
             boolean writable,
-            long changedNanos) {
+            long changedNanos,
+            String tlsProblem) {
         public Availability(boolean reachable, long sinceNanos, long lastSuccessNanos, String problem) {
-            this(reachable, sinceNanos, lastSuccessNanos, problem, reachable, sinceNanos);
+            this(reachable, sinceNanos, lastSuccessNanos, problem, reachable, sinceNanos, "");
         }
     }
 

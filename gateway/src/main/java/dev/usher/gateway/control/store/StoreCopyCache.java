@@ -23,11 +23,13 @@ public final class StoreCopyCache {
     /// @param sinceEpochMillis since when the store has been reachable or unreachable
     /// @param copyAgeMillis time since the copy was last confirmed; null without a copy
     /// @param restoredEpochMillis see [Store#restoredEpochMillis]
+    /// @param tlsProblem see [Store.Availability]
     public record StoreStatus(
             boolean reachable,
             long sinceEpochMillis,
             @Nullable Long copyAgeMillis,
-            @Nullable Long restoredEpochMillis) {}
+            @Nullable Long restoredEpochMillis,
+            String tlsProblem) {}
 
     private final Store store;
     private final Ticker ticker;
@@ -187,7 +189,8 @@ public final class StoreCopyCache {
                 availability.writable(),
                 epochMillis(availability.changedNanos()),
                 copy == null ? null : Math.max(0, ticker.epochMillis() - copy.confirmedEpochMillis()),
-                store.restoredEpochMillis());
+                store.restoredEpochMillis(),
+                availability.tlsProblem());
     }
 
     private long epochMillis(long nanos) {

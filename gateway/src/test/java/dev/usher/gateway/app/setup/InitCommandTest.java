@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InitCommandTest {
     private static final String HTTP =
             "--to 192.0.2.11:4318,192.0.2.12:4318 --host usher.example.com --allow 10.0.0.0/8";
-    private static final String STORE = "--store postgresql://usher:s3cret@db.example.com/usher";
+    private static final String STORE = "--store postgresql://usher:s3cret@db.example.com/usher?sslmode=verify-full";
 
     private record Result(int code, String out, String err) {
         String ok() {

@@ -125,7 +125,7 @@ public final class MemoryStore implements Store {
 
     @Override
     public synchronized Availability availability() {
-        return new Availability(true, reachableSinceNanos, 0, "", writable, reachableSinceNanos);
+        return new Availability(true, reachableSinceNanos, 0, "", writable, reachableSinceNanos, "");
     }
 
     @Override

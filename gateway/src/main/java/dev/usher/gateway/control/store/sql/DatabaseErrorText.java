@@ -20,9 +20,10 @@ final class DatabaseErrorText {
         if (line.contains("password authentication failed")) {
             line += " (expected: that user's password as store.password, or percent-encoded in store.url)";
         }
-        if (line.contains("PKIX path building failed")) {
-            return "the server's certificate is from an unknown authority"
-                    + " (expected: that authority's certificate as sslrootcert in store.url)";
+        // For any other failure of a handshake, the driver's message names the file or the fault.
+        var tls = StoreTlsFailure.in(line);
+        if (tls != null && tls != StoreTlsFailure.HANDSHAKE) {
+            return tls.text();
         }
         return line.length() <= CHARACTERS_MAX ? line : line.substring(0, CHARACTERS_MAX);
     }

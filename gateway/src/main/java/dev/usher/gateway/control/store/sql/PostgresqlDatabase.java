@@ -90,6 +90,7 @@ final class PostgresqlDatabase implements SqlDatabase {
         candidates.addFirst(server);
         DatabaseLocation.Server readOnly = null;
         var problems = new ArrayList<String>();
+        var failures = new ArrayList<SQLException>();
         for (var candidate : candidates) {
             try (var connection = source(candidate).getConnection()) {
                 if (holds(connection, "pg_is_in_recovery()")) {
@@ -101,10 +102,13 @@ final class PostgresqlDatabase implements SqlDatabase {
                 }
             } catch (SQLException problem) {
                 problems.add(candidate.host() + ": " + DatabaseErrorText.of(problem));
+                failures.add(problem);
             }
         }
         if (readOnly == null) {
-            throw new SQLException("no primary: " + String.join("; ", problems));
+            var none = new SQLException("no primary: " + String.join("; ", problems));
+            failures.forEach(none::addSuppressed);
+            throw none;
         }
         return readOnly;
     }
@@ -126,11 +130,11 @@ final class PostgresqlDatabase implements SqlDatabase {
         if (target.isUnixSocket()) {
             source.setSocketFactory(UnixSocketFactory.class.getName());
             source.setSocketFactoryArg(target.host() + "/.s.PGSQL." + target.port());
-            source.setSslMode("disable");
         } else {
             source.setServerNames(new String[] {target.host()});
             source.setSslfactory(PostgresqlTlsFactory.class.getName());
         }
+        source.setSslMode(location.sslMode(target));
         source.setPortNumbers(new int[] {target.port()});
         source.setDatabaseName(location.database());
         source.setUser(location.user());

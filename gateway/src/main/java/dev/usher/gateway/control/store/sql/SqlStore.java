@@ -80,6 +80,7 @@ public final class SqlStore implements Store {
     private volatile @Nullable Long restoredEpochMillis;
     private final AtomicBoolean extraPollQueued = new AtomicBoolean();
     private volatile boolean closed;
+    private volatile boolean takesOver;
 
     SqlStore(SqlDatabase database, Ticker ticker, SqlStatementRunner.StatementObserver observer) {
         this.database = database;
@@ -117,11 +118,15 @@ public final class SqlStore implements Store {
     ///
     /// @param predecessor the id of the process that this one replaces, which may have a SQLite file open; 0 for
     ///     none
+    /// @throws UncheckedIOException in a takeover, if the database cannot be verified. The predecessor may still
+    ///     reach the store, while this process could only serve a copy that ages.
     public static SqlStore open(DatabaseLocation location, long expectedStoreId, long predecessor, Ticker ticker) {
         return switch (location) {
             case DatabaseLocation.Sqlite(var file) -> open(new SqliteDatabase(file, predecessor), ticker);
-            case DatabaseLocation.Postgresql server ->
-                open(new PostgresqlDatabase(server, new StoreIdentityCheck(expectedStoreId)), ticker);
+            case DatabaseLocation.Postgresql server -> {
+                var database = new PostgresqlDatabase(server, new StoreIdentityCheck(expectedStoreId));
+                yield new SqlStore(database, ticker, (_, _) -> {}).start(predecessor != 0);
+            }
         };
     }
 
@@ -130,14 +135,18 @@ public final class SqlStore implements Store {
     }
 
     static SqlStore open(SqlDatabase database, Ticker ticker, SqlStatementRunner.StatementObserver observer) {
-        var store = new SqlStore(database, ticker, observer);
-        store.pollThread.execute(store::pollAndReschedule);
-        var refusal = store.opened.join();
+        return new SqlStore(database, ticker, observer).start(false);
+    }
+
+    private SqlStore start(boolean takesOver) {
+        this.takesOver = takesOver;
+        pollThread.execute(this::pollAndReschedule);
+        var refusal = opened.join();
         if (!refusal.isEmpty()) {
-            store.close();
+            close();
             throw new UncheckedIOException(refusal, new IOException(refusal));
         }
-        return store;
+        return this;
     }
 
     private DatabaseThreadPool threadPool(String name, ConnectionUse use) {
@@ -343,7 +352,7 @@ public final class SqlStore implements Store {
             }
             backoff.reset();
             writeOutage.onPolled(this::writeOnTrial);
-            updateAvailability(true, ticker.nanos(), "");
+            updateAvailability(true, ticker.nanos(), "", "");
             if (notifier.onPolled(counters, ownChanges)) {
                 restoredEpochMillis = ticker.epochMillis();
             }
@@ -390,6 +399,12 @@ public final class SqlStore implements Store {
     private boolean pollFailed(Throwable problem) {
         pollConnection.disconnect();
         var text = database.name() + ": " + DatabaseErrorText.of(problem);
+        var tls = StoreTlsFailure.of(problem);
+        if (tls != null && takesOver && !opened.isDone()) {
+            closed = true;
+            opened.complete("store: " + text);
+            return false;
+        }
         switch (problem) {
             case UnsupportedGatewayCheck.Undecided _
             when !opened.isDone() -> {
@@ -403,17 +418,17 @@ public final class SqlStore implements Store {
                 opened.complete("store: " + database.name() + ": " + problem.getMessage());
             }
             default -> {
-                updateAvailability(false, availability.lastSuccessNanos(), text);
+                updateAvailability(false, availability.lastSuccessNanos(), text, tls == null ? "" : tls.text());
                 opened.complete("");
             }
         }
         return false;
     }
 
-    private void updateAvailability(boolean reachable, long lastSuccessNanos, String problem) {
+    private void updateAvailability(boolean reachable, long lastSuccessNanos, String problem, String tlsProblem) {
         var before = availability;
         long since = before.reachable() == reachable ? before.sinceNanos() : ticker.nanos();
-        availability = new Availability(reachable, since, lastSuccessNanos, problem);
+        availability = new Availability(reachable, since, lastSuccessNanos, problem, reachable, since, tlsProblem);
         if (reachable) {
             loggedProblems.clear();
             if (!before.reachable()) {
@@ -448,7 +463,8 @@ public final class SqlStore implements Store {
                 last.lastSuccessNanos(),
                 closed ? "closed" : last.problem(),
                 last.reachable() && !closed && !writeOutage.isActive(),
-                writeOutage.changedNanos() - last.sinceNanos() > 0 ? writeOutage.changedNanos() : last.sinceNanos());
+                writeOutage.changedNanos() - last.sinceNanos() > 0 ? writeOutage.changedNanos() : last.sinceNanos(),
+                last.tlsProblem());
     }
 
     @Override

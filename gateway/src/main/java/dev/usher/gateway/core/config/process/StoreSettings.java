@@ -4,6 +4,7 @@ import static dev.usher.foundation.setting.Keys.duration;
 import static dev.usher.foundation.setting.Keys.flat;
 import static dev.usher.foundation.setting.Keys.secret;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.configreader.UnclearValueException;
@@ -42,6 +43,11 @@ public record StoreSettings(
             public boolean isUnixSocket() {
                 return host.startsWith("/");
             }
+
+            /// Whether a connection to the server stays on this machine.
+            public boolean isLocal() {
+                return isUnixSocket() || new HostAndPort(host, port).isLoopback();
+            }
         }
 
         /// A PostgreSQL database, which several gateways may share.
@@ -77,6 +83,34 @@ public record StoreSettings(
             public int port() {
                 return servers.getFirst().port();
             }
+
+            /// Returns the `sslmode` of connections to `server`. A server on another machine is verified unless the
+            /// URL says otherwise. With a named authority every mode becomes one that checks it, because the driver
+            /// would go on without TLS after a failed check in a weaker mode.
+            public String sslMode(Server server) {
+                if (server.isUnixSocket()) {
+                    return "disable";
+                }
+                var mode = parameters.getOrDefault("sslmode", server.isLocal() ? "prefer" : "verify-full");
+                boolean namesAuthority = !parameters.getOrDefault("sslrootcert", "").isEmpty();
+                return namesAuthority && !mode.equals("verify-full") ? "verify-ca" : mode;
+            }
+
+            /// Returns a note for each check of a server that the URL's `sslmode` does not spell out. `psql` connects
+            /// without these checks, so a URL that works there may have to be edited.
+            public List<String> notesOnImpliedChecks() {
+                return servers.stream()
+                        .map(this::sslMode)
+                        .distinct()
+                        .filter(mode -> mode.startsWith("verify-") && !mode.equals(parameters.get("sslmode")))
+                        .map(mode -> mode.equals("verify-full")
+                                ? "store.url has no sslmode, which means verify-full off loopback: add"
+                                        + " sslrootcert=FILE if a private CA has signed the database's certificate,"
+                                        + " or sslmode=disable if the database has no TLS"
+                                : "store.url has sslrootcert, so the database needs TLS with a certificate from that"
+                                        + " CA, whatever sslmode says: remove sslrootcert if it has none")
+                        .toList();
+            }
         }
     }
 
@@ -88,7 +122,8 @@ public record StoreSettings(
             .defaultNote("`" + DEFAULT_URL + "`")
             .doc("The database. Write `sqlite:path` for one gateway, or"
                     + " `postgresql://user@host:port/database` for several, as PostgreSQL's own"
-                    + " clients or JDBC take it, with parameters such as `sslmode`.");
+                    + " clients or JDBC take it, with parameters such as `sslmode`, whose default is `verify-full`"
+                    + " off loopback.");
     private static final Key<SecretText> PASSWORD =
             secret("password").doc("The password for PostgreSQL, unless `url` contains it.");
 
@@ -119,24 +154,11 @@ public record StoreSettings(
         if (location instanceof DatabaseLocation.Sqlite && password != null) {
             values.warning("password", "has no effect, as a SQLite file has no password");
         }
-        if (location instanceof DatabaseLocation.Postgresql server && ignoresRootCertificate(server)) {
-            values.warning(
-                    "url",
-                    "sslrootcert is ignored, so the server's certificate is not checked"
-                            + " (expected: sslmode=verify-full, or sslmode=verify-ca to check only its issuer)");
-        }
         if (location instanceof DatabaseLocation.Postgresql && !values.has("secret_key")) {
             values.mistake(
                     "secret_key", "missing (expected: " + StoreKeyFormat.EXPECTED + ", the same for all gateways)");
         }
         return location;
-    }
-
-    /// Returns whether the URL names a CA's file that its `sslmode` does not use. `psql` checks the server against
-    /// that file in every mode with TLS, so an operator may expect the same of the gateway.
-    private static boolean ignoresRootCertificate(DatabaseLocation.Postgresql server) {
-        return !server.parameters().getOrDefault("sslrootcert", "").isEmpty()
-                && !server.parameters().getOrDefault("sslmode", "").startsWith("verify-");
     }
 
     private static void checkKey(SecretText key, Values values) {

@@ -258,6 +258,48 @@ class PostgresqlConnectionIT {
         assertThat(problem(url + "?sslmode=require&channel_binding=require")).containsIgnoringCase("channel binding");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&sslmode=disable", "&sslmode=allow", "&sslmode=prefer", "&sslmode=require"})
+    void aNamedAuthorityIsCheckedInEveryModeBeforeTheLogin(String mode) throws IOException {
+        Files.writeString(folder.resolve("other.crt"), new TestCertificates().caPem());
+        var url = url(shared());
+
+        assertThat(problem(url.replace(TestPostgresql.PASSWORD, "wrong") + "?sslrootcert=other.crt" + mode))
+                .contains("unknown authority", "sslrootcert");
+        assertThat(problem(url + "?sslrootcert=ca.crt" + mode)).isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    void theStatusNamesTheEditForAServerWithoutTls() throws Exception {
+        try (var plain = TestPostgresql.start();
+                var store = open(url(plain.createDatabase()) + "?sslmode=verify-full")) {
+            assertThat(new StoreCopyCache(store, Ticker.system()).storeStatus().tlsProblem())
+                    .contains("offers no TLS", "sslmode=disable")
+                    .doesNotContain("127.0.0.1");
+        }
+    }
+
+    @Test
+    void aTakeoverFailsAtAServerThatCannotBeVerifiedButNotInAnOutage() {
+        var away = "127.0.0.1:" + new LocalPorts().findFree();
+        var both = LOGIN + away + ",127.0.0.1:" + shared().port() + "/" + shared().database();
+
+        for (var url : List.of(
+                url(shared()) + "?sslmode=verify-full",
+                url(shared()) + "?sslmode=verify-full&sslrootcert=ca.crt",
+                url(shared()) + "?sslmode=require&sslrootcert=absent.crt",
+                both + "?sslmode=verify-full")) {
+            assertThatThrownBy(() -> SqlStore.open(location(url), 0, 1, Ticker.system())
+                            .close())
+                    .as(url)
+                    .hasMessageContaining("(expected: ");
+        }
+        try (var store = SqlStore.open(location(LOGIN + away + "/usher"), 0, 1, Ticker.system())) {
+            assertThat(store.availability().reachable()).isFalse();
+        }
+    }
+
     /// Needs new processes, as the system's authorities and the home folder are those of a whole process.
     @ParameterizedTest
     @Tag("soak")

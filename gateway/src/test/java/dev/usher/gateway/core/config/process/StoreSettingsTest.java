@@ -117,24 +117,30 @@ class StoreSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "&sslmode=require, 1",
-        "&sslmode=prefer, 1",
-        "&sslmode=disable, 1",
-        "&ssl=require, 1",
-        "'', 1",
-        "&sslmode=verify-ca, 0",
-        "&ssl=true, 0"
-    })
-    void aRootCertificateThatTheModeIgnoresGivesAWarning(String mode, int warnings) throws IOException {
+    @CsvSource(delimiter = '|', textBlock = """
+            db/d | verify-full | sslmode=disable
+            10.0.0.1,localhost,[::1],%2Frun/d | verify-full prefer prefer disable | sslmode=disable
+            127.0.0.1,db/d?sslrootcert=root.crt | verify-ca verify-full | remove sslrootcert
+            db/d?sslmode=require&sslrootcert=root.crt | verify-ca | remove sslrootcert
+            db/d?sslmode=disable&sslrootcert=root.crt | verify-ca | remove sslrootcert
+            db/d?sslmode=verify-ca&sslrootcert=root.crt | verify-ca | ''
+            db/d?sslmode=disable | disable | ''
+            db/d?ssl=true | verify-full | ''
+            localhost/d | prefer | ''
+            """)
+    void eachServerIsVerifiedOffLoopbackAndAgainstANamedAuthority(String url, String modes, String note)
+            throws IOException {
         Files.createFile(folder.resolve("root.crt"));
-        var text = "{url: 'postgresql://ada@db/estate?sslrootcert=root.crt" + mode + "', secret_key: " + KEY + "}";
+        var text = "{url: 'postgresql://ada@" + url + "', secret_key: " + KEY + "}";
 
         var loaded = ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read);
 
-        assertThat(loaded.warnings())
-                .hasSize(warnings)
-                .allSatisfy(warning -> assertThat(warning).asString().contains("sslrootcert is ignored", "verify-ca"));
+        var database = (DatabaseLocation.Postgresql) loaded.value().databaseLocation();
+        assertThat(database.servers()).map(database::sslMode).containsExactly(modes.split(" "));
+        assertThat(String.join("", database.notesOnImpliedChecks()))
+                .contains(note)
+                .matches(notes -> notes.isEmpty() == note.isEmpty());
+        assertThat(loaded.warnings()).isEmpty();
     }
 
     private StoreSettings read(String text) {

@@ -189,7 +189,9 @@ public record StatusApiHandler(
         var status = store.copyCache().storeStatus();
         var age = status.copyAgeMillis();
         var problems = store.copyCache().rowProblems();
-        var unreachable = Problem.storeUnavailable(Reason.STORE_UNREACHABLE);
+        var unreachable = status.tlsProblem().isEmpty()
+                ? Problem.storeUnavailable(Reason.STORE_UNREACHABLE).detail()
+                : "The store is not used, because " + status.tlsProblem() + ".";
         return new StoreState(
                 problems.size(),
                 problems.stream()
@@ -199,7 +201,7 @@ public record StatusApiHandler(
                         .toList(),
                 status.reachable(),
                 status.sinceEpochMillis(),
-                status.reachable() ? "" : unreachable.detail(),
+                status.reachable() ? "" : unreachable,
                 age == null ? null : TimeUnit.MILLISECONDS.toSeconds(age),
                 status.restoredEpochMillis());
     }
