@@ -79,9 +79,10 @@ admin:
       # The roles admin, operator and viewer; or CLUSTER_, DIRECTOR_ and DEVICE_, each with READ, CREATE, UPDATE or
       # DELETE; or TRAFFIC_TAP. Required.
       permissions: [CLUSTER_READ, DIRECTOR_READ, DIRECTOR_UPDATE]
-  # People who may log in. With a store but neither users nor api_tokens, the first start creates the user admin@localhost
-  # and prints its password once. The password's hash is stored in first-user.json beside a SQLite database, or in
-  # PostgreSQL for all gateways. This user is valid until this list has an entry. Default: none.
+  # People who may log in. With a store but neither users nor api_tokens, the first start creates the user admin@localhost.
+  # It prints the password once on a terminal, and otherwise writes it to the file first-user.password. The password's
+  # hash is stored in first-user.json beside a SQLite database, or in PostgreSQL for all gateways.
+  # This user is valid until this list has an entry. Default: none.
   users:
       # Unique, ignoring case. Required.
     - email: ops@example.com
@@ -128,6 +129,9 @@ admin:
 metrics:
   # Required.
   address: 127.0.0.1:9464
+  # A file with the bearer token that scrapers must send. The gateway reads it at each scrape. Without it, whoever
+  # reaches the address sees the names of tokens and tenants. Default: none.
+  token_file: secrets/metrics-token
 
 # Where sidecars connect, by gRPC over TLS. Needs a store. Default: none.
 control:

@@ -39,6 +39,7 @@ services:
       - gateway-secrets:/secrets/gateway
       - database-secrets:/secrets/database
       - operator-secrets:/secrets/operator
+      - prometheus-secrets:/secrets/prometheus
       - sidecar-1:/sidecars/director-1
       - sidecar-2:/sidecars/director-2
       - sidecar-3:/sidecars/director-3
@@ -132,6 +133,7 @@ services:
     volumes:
       - ./prometheus/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro,z
       - ./prometheus/alerts.yaml:/etc/prometheus/alerts.yaml:ro,z
+      - prometheus-secrets:/secrets:ro
       - prometheus:/prometheus
     depends_on:
       create-cluster: {condition: service_completed_successfully}
@@ -158,6 +160,7 @@ volumes:
   gateway-secrets:
   operator-secrets:
   prometheus:
+  prometheus-secrets:
   sidecar-1:
   sidecar-2:
   sidecar-3:

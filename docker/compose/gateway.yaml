@@ -21,6 +21,7 @@ admin:
 
 metrics:
   address: 0.0.0.0:9464
+  token_file: /secrets/metrics-token
 
 control:
   address: 0.0.0.0:8482

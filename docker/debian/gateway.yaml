@@ -1,6 +1,7 @@
 # The gateway of this machine. /usr/share/doc/usher/examples/gateway.yaml explains the settings.
 #
-#   systemctl enable --now usher-gateway    starts it; `journalctl -u usher-gateway` has the first user's password
+#   systemctl enable --now usher-gateway    starts it; the first user's password is then in
+#                                           /var/lib/usher/gateway/first-user.password
 #   systemctl reload usher-gateway          applies changes of this file
 #
 # As it is, only this machine can reach it.

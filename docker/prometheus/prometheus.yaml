@@ -7,5 +7,6 @@ rule_files: [alerts.yaml]
 
 scrape_configs:
   - job_name: usher
+    authorization: {credentials_file: /secrets/metrics-token}
     static_configs:
       - targets: ["gateway:9464"]

@@ -7,6 +7,11 @@ gateway.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 5
 {{- end }}
 
+{{/* Returns the name of the Secret with the token for scrapers, or nothing if the values have their own section `metrics`. */}}
+{{- define "usher.metricsSecret" -}}
+{{- if not .Values.gateway.config.metrics }}{{ include "usher.name" . }}-metrics{{ end }}
+{{- end }}
+
 {{/* Returns the settings that the chart puts beneath gateway.config. */}}
 {{- define "usher.gatewayDefaults" -}}
 version: 1
@@ -16,6 +21,9 @@ gateway:
   shutdown: {ready_delay: {{ include "usher.readyDelaySeconds" . }}s, drain_timeout: {{ .Values.gateway.drainSeconds }}s}
 metrics:
   address: 0.0.0.0:9464
+  {{- if include "usher.metricsSecret" . }}
+  token_file: metrics-token
+  {{- end }}
 {{- if include "usher.hasStore" . }}
 admin:
   address: 0.0.0.0:8480

@@ -108,6 +108,9 @@ spec:
               {{- if $hasStore }}
               - secret: {name: usher-store}
               {{- end }}
+              {{- with include "usher.metricsSecret" . }}
+              - secret: {name: {{ . }}}
+              {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
   {{- if $volumeSize }}

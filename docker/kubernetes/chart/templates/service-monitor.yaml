@@ -31,6 +31,10 @@ spec:
   endpoints:
     - port: metrics
       interval: {{ .Values.serviceMonitor.interval | default "30s" }}
+      {{- with include "usher.metricsSecret" . }}
+      authorization:
+        credentials: {name: {{ . }}, key: metrics-token}
+      {{- end }}
       # Usher's alerts expect this job name.
       relabelings:
         - {action: replace, targetLabel: job, replacement: usher}

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -98,14 +99,19 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     /// PostgreSQL database that gateways share.
     private static FirstUserSetup.PasswordHashStore firstUser(
             GatewayConfiguration configuration, StoreSettings store, StoreComponents storeComponents) {
+        var ownFile = FirstUserSetup.passwordHashStore(firstUserFolder(configuration));
         return switch (store.databaseLocation()) {
-            case DatabaseLocation.Sqlite(var database) ->
-                FirstUserSetup.passwordHashStore(database.toAbsolutePath().resolveSibling(""));
-            case DatabaseLocation.Postgresql _ ->
-                FirstUserSetup.passwordHashStore(
-                        storeComponents.store(),
-                        FirstUserSetup.passwordHashStore(configuration.gateway().dataDir()));
+            case DatabaseLocation.Sqlite _ -> ownFile;
+            case DatabaseLocation.Postgresql _ -> FirstUserSetup.passwordHashStore(storeComponents.store(), ownFile);
         };
+    }
+
+    /// Returns the folder for the first user's files: that of a SQLite database, or else `gateway.data_dir`.
+    static Path firstUserFolder(GatewayConfiguration configuration) {
+        var store = configuration.store();
+        return store != null && store.databaseLocation() instanceof DatabaseLocation.Sqlite(var database)
+                ? database.toAbsolutePath().resolveSibling("")
+                : configuration.gateway().dataDir();
     }
 
     /// Returns the users that `settings` allow, without replacing the current ones, and may create the first

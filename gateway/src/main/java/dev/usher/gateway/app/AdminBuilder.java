@@ -82,11 +82,9 @@ final class AdminBuilder {
     /// @param certificate the server's certificate; null without TLS
     AdminServer deployServer(Vertx vertx, @Nullable ServerCertificate certificate, AdminApiDependencies api) {
         var address = context.configuration().admin().address();
-        var metrics = context.configuration().metricsAddress();
+        var metrics = context.configuration().metrics();
         var adminBinding = new AdminServerBinding(address.host(), address.port(), certificate);
-        var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
-        var server =
-                AdminServer.deploy(vertx, adminBinding, metricsBinding, api).await();
+        var server = AdminServer.deploy(vertx, adminBinding, metrics, api).await();
         if (certificate != null) {
             data.certificates().add("admin", certificate, server::reloadCertificate);
         }

@@ -237,11 +237,13 @@ final class GatewayCommand extends BaseCommand {
         SuccessorPriority.restore();
         var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
+        var firstPassword = new FirstPasswordOutput(
+                context().terminal(), AdminApiAuthenticationSetup.firstUserFolder(configuration));
         var options = new Gateway.StartOptions(
                 watcher,
                 configuration,
                 startupSockets,
-                this::printFirstUser,
+                firstPassword::handOut,
                 stop::register,
                 givenFile == null && flags.spoolFolder() == null,
                 spoolOwner(file, configuration));
@@ -317,12 +319,5 @@ final class GatewayCommand extends BaseCommand {
         } catch (IllegalArgumentException _) {
             throw wrongUsage("USHER_WARM_UP_PEER: " + value + " (expected: " + HostAndPort.EXPECTED + ")");
         }
-    }
-
-    /// Prints the first user's password, which is shown nowhere else and never logged.
-    private void printFirstUser(String email, String password) {
-        out().println("First user: " + email + ", valid until admin.users has a user");
-        out().println("Password, shown this once: " + password);
-        out().flush();
     }
 }

@@ -126,8 +126,12 @@ final class GatewayReporting {
     }
 
     private static ReadinessCondition notIsolated(IsolationCheck check) {
+        // The check's own text names gateways, and /readyz needs no login.
         return new ReadinessCondition(
-                "not_isolated", () -> check.problem().isEmpty(), false, () -> "failed: " + check.problem());
+                "not_isolated",
+                () -> check.problem().isEmpty(),
+                false,
+                () -> "failed: this gateway reaches no Director, but another one does");
     }
 
     private IsolationCheck startIsolationCheck(Store store, GatewayInstance self) {

@@ -62,6 +62,7 @@ class HelmChartIT {
         Files.copy(issued.key(), folder.resolve("tls.key"));
         Files.writeString(folder.resolve("ca.crt"), certificates.caPem());
         Files.writeString(folder.resolve("store-url"), "postgresql://usher:secret@db:5432/usher\n");
+        Files.writeString(folder.resolve("metrics-token"), "scraper");
         Files.writeString(folder.resolve("store-key"), "ab".repeat(32) + "\n");
         Files.writeString(root.resolve("." + at(directors(), CONTAINER + "/volumeMounts/1/mountPath")), "key\n");
     }

@@ -56,11 +56,17 @@ class HelmChartWithoutStoreIT {
 
         assertThat(chart.kindsAndNames())
                 .containsExactlyInAnyOrder(
-                        "ConfigMap/usher-gateway", "Deployment/usher", "Service/usher", "PodDisruptionBudget/usher");
+                        "ConfigMap/usher-gateway",
+                        "Secret/usher-metrics",
+                        "Deployment/usher",
+                        "Service/usher",
+                        "PodDisruptionBudget/usher");
         var gateways = chart.manifest("Deployment", "usher");
         var service = chart.manifest("Service", "usher");
         assertThat(at(gateways, "/spec/replicas")).isEqualTo(2);
-        assertThat(at(gateways, POD + "/volumes").toString()).doesNotContain("secret", "persistentVolumeClaim");
+        assertThat(at(gateways, POD + "/volumes").toString())
+                .containsOnlyOnce("secret")
+                .doesNotContain("persistentVolumeClaim");
         assertThat(at(service, "/spec/type")).isEqualTo("ClusterIP");
         assertThat(at(service, "/spec/selector")).isEqualTo(at(gateways, "/spec/template/metadata/labels"));
         assertThat(ports(service)).containsExactly("otlp-grpc 4317", "otlp-http 4318");
@@ -188,6 +194,27 @@ class HelmChartWithoutStoreIT {
         assertThat(Path.of("../docker/prometheus/alerts.yaml"))
                 .content()
                 .contains("job=\"" + at(monitor, "/spec/endpoints/0/relabelings/0/replacement") + "\"");
+    }
+
+    @Test
+    void theGatewaysAndTheServiceMonitorShareAToken() throws IOException {
+        var chart = render("serviceMonitor: {enabled: true}");
+
+        var credentials = "/spec/endpoints/0/authorization/credentials/";
+        var monitor = chart.manifest("ServiceMonitor", "usher");
+        var secret = (String) at(monitor, credentials + "name");
+        var key = (String) at(monitor, credentials + "key");
+        assertThat((String) at(chart.manifest("Secret", secret), "/data/" + key)).hasSize(44);
+        assertThat(at(chart.manifest("Deployment", "usher"), POD + "/volumes/0/projected/sources/1/secret/name"))
+                .isEqualTo(secret);
+        assertThat(at(file(chart), "/metrics/token_file")).isEqualTo(key);
+    }
+
+    @Test
+    void aMetricsAddressOfTheValuesStaysOpen() throws IOException {
+        var chart = render("{serviceMonitor: {enabled: true}, gateway: {config: {metrics: {address: ':9464'}}}}");
+
+        assertThat(chart.manifests().toString()).doesNotContain("metrics-token");
     }
 
     @Test
@@ -383,6 +410,7 @@ class HelmChartWithoutStoreIT {
     }
 
     private RenderedChart renderRelease(String release, String values, String... options) throws IOException {
+        Files.writeString(folder.resolve("metrics-token"), "scraper");
         var expanded = values;
         for (var abbreviation : ABBREVIATIONS.entrySet()) {
             expanded = expanded.replace(abbreviation.getKey(), abbreviation.getValue());

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedFirstUserIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Pattern PASSWORD = Pattern.compile("(?m)^Password, shown this once: (\\S{24})$");
 
     @TempDir
     private Path folder = Path.of("");
@@ -42,10 +41,13 @@ class SharedFirstUserIT {
                 awaitRunning(firstPort, first);
                 awaitRunning(secondPort, second);
 
-                var logged = PASSWORD.matcher(first.output() + "\n" + second.output());
-                assertThat(logged.find()).as(first.output() + second.output()).isTrue();
-                var password = logged.group(1);
-                assertThat(logged.find()).as("a second password is logged").isFalse();
+                var files = Stream.of("one", "two")
+                        .map(name -> folder.resolve(name + "/data/first-user.password"))
+                        .filter(Files::exists)
+                        .toList();
+                assertThat(files).hasSize(1);
+                var password = Files.readString(files.getFirst()).strip();
+                assertThat(first.output() + second.output()).doesNotContain(password);
                 assertThat(login(firstPort, password)).isEqualTo(201);
                 assertThat(login(secondPort, password)).isEqualTo(201);
             }

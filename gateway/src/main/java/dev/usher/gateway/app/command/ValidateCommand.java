@@ -70,6 +70,7 @@ public final class ValidateCommand extends BaseCommand {
         var now = Instant.ofEpochMilli(context().ticker().epochMillis());
         ClosedRoutes.notes(configuration, now).forEach(note -> err().println("note: " + note));
         ClosedRoutes.warnings(configuration, now).forEach(warning -> err().println("warning: " + warning));
+        noteScrapesOfAdminAddress(configuration);
         var problems = certificateProblems(configuration);
         problems.addAll(PathCheck.problems(configuration));
         for (var listener : configuration.listeners()) {
@@ -89,6 +90,18 @@ public final class ValidateCommand extends BaseCommand {
         var listeners = count(configuration.listeners().size(), "listener");
         return report(
                 problems, listeners + ", " + count(configuration.clusters().size(), "cluster"));
+    }
+
+    /// Says what scrapers need if other machines can reach the admin address, unless the file gives them an
+    /// address with a token.
+    private void noteScrapesOfAdminAddress(GatewayConfiguration configuration) {
+        var admin = configuration.admin();
+        var metrics = configuration.metrics();
+        boolean reachable = !admin.address().isLoopback() || !admin.trustedProxies().isEmpty();
+        if (reachable && (metrics == null || metrics.tokenFile() == null)) {
+            err().println("note: to scrape /metrics at admin.address, another machine needs an entry of"
+                    + " admin.api_tokens with the role viewer; or set metrics.address and metrics.token_file");
+        }
     }
 
     /// Whether the mistakes found by reading the file as a gateway's show that it is a sidecar's file, which

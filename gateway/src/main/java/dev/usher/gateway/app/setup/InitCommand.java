@@ -45,6 +45,7 @@ public final class InitCommand extends BaseCommand {
     static final String TOKEN = "agents.token";
     static final String TOKEN_NAME = "agents";
     static final String PASSWORD = "admin.password";
+    static final String METRICS_TOKEN = "metrics.token";
 
     private static final String STORE_URL = "store.url";
     private static final String STORE_KEY = "store.key";
@@ -87,7 +88,8 @@ public final class InitCommand extends BaseCommand {
                 storeUrl == null ? null : storeSection("file"),
                 storeUrl == null
                         ? null
-                        : Argon2.hash(password, context().random()).reveal());
+                        : Argon2.hash(password, context().random()).reveal(),
+                METRICS_TOKEN);
         // A header for the Directors may hold a secret.
         boolean poolIsSecret = flags.gateway.pool.setsHeaders();
         files.add(CONFIGURATION, documents.gatewayFile(), storeUrl == null && poolIsSecret);
@@ -102,6 +104,7 @@ public final class InitCommand extends BaseCommand {
             files.add(POOL, documents.poolFile(), poolIsSecret);
             files.add(STORE_URL, storeUrl + "\n", true);
             files.add(STORE_KEY, storeKey + "\n", true);
+            files.add(METRICS_TOKEN, HexFormat.of().formatHex(randomBytes(PASSWORD_BYTES)) + "\n", true);
             files.add(PASSWORD, password + "\n", true);
         }
         return new InitSummary(flags, configuration, certificate);
@@ -110,14 +113,15 @@ public final class InitCommand extends BaseCommand {
     /// Parses a draft of the configuration before its files exist, and returns it. Throws if the draft has a
     /// mistake or a warning.
     private GatewayConfiguration check(@Nullable JsonObject tokenEntry, @Nullable String storeUrl, String storeKey) {
-        // The reader only checks that a certificate's files are readable, so a file of Java stands in for new ones.
+        // The reader only checks that files are readable, so a file of Java stands in for new ones.
         var readable = flags.pathInFile(Path.of(System.getProperty("java.home"), "release"));
         var draft = new InitDocuments(
                 flags,
                 certificateFiles(readable, readable),
                 tokenEntry,
                 storeUrl == null ? null : storeSection("env"),
-                null);
+                null,
+                readable);
         var environment = new HashMap<>(context().environment());
         environment.put(STORE_URL, Objects.requireNonNullElse(storeUrl, ""));
         environment.put(STORE_KEY, storeKey);

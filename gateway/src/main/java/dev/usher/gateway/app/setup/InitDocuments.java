@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// @param token the entry for `access.tokens.list`; null if senders present no token
 /// @param store the section `store`; null without a store
 /// @param passwordHash the hash of the first administrator's password; null without a store
+/// @param metricsTokenFile the file with the token for scrapers, which only a gateway with a store gets
 record InitDocuments(
         InitFlags flags,
         JsonObject certificateFiles,
         @Nullable JsonObject token,
         @Nullable JsonObject store,
-        @Nullable String passwordHash) {
+        @Nullable String passwordHash,
+        String metricsTokenFile) {
 
     /// A reference to the file in which Linux keeps the machine's host name. With it, one configuration gives
     /// each machine its own gateway name.
@@ -50,7 +52,7 @@ record InitDocuments(
             Map.entry(
                     "admin.users",
                     "The roles are admin, operator and viewer. usher password makes the hash for another user."),
-            Map.entry("metrics", "Prometheus scrapes /metrics here, without TLS or a login."),
+            Map.entry("metrics", "Prometheus scrapes /metrics here, without TLS, and sends the token in this file."),
             Map.entry("listeners", "Senders connect to these addresses.\n" + ACCESS_LOG_COMMENT),
             Map.entry("listeners.spool", "The spool keeps messages on disk while no Director takes them."),
             Map.entry(
@@ -113,7 +115,7 @@ record InitDocuments(
                 .put("gateway", GatewayFlags.withoutNulls(gateway))
                 .put("store", store)
                 .put("admin", admin())
-                .put("metrics", store == null ? null : JsonObject.of("address", ":9464"))
+                .put("metrics", store == null ? null : JsonObject.of("address", ":9464", "token_file", metricsTokenFile))
                 .put("listeners", listeners())
                 .put("clusters", withPool ? List.of(pool(true)) : null));
     }

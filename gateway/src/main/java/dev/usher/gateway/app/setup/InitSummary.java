@@ -55,6 +55,7 @@ record InitSummary(
             }
             lines.add("The console is at " + adminUrl() + "/, for " + FirstUserSetup.EMAIL + " with the password in "
                     + InitCommand.PASSWORD + ".");
+            lines.add("Prometheus scrapes port 9464, with the bearer token in " + InitCommand.METRICS_TOKEN + ".");
         }
         var sources = flags.gateway.pool.sources;
         lines.add(

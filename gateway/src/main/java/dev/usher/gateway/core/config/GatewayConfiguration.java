@@ -19,10 +19,10 @@ import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.config.process.LogSettings;
+import dev.usher.gateway.core.config.process.MetricsSettings;
 import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
-import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.config.shared.SourceFileReader;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.SourceFile;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record GatewayConfiguration(
         GatewayProcessSettings gateway,
         AdminSettings admin,
-        @Nullable HostAndPort metricsAddress,
+        @Nullable MetricsSettings metrics,
         @Nullable ControlChannelSettings control,
         @Nullable StoreSettings store,
         LogSettings log,
@@ -56,8 +56,6 @@ public record GatewayConfiguration(
                     "clusters", ClusterSettings.KEYS.check(CrossSectionChecks::addCluster))
             .itemsNamedBy("name")
             .doc("Groups of Directors that get the traffic.");
-    private static final Section<HostAndPort> METRICS =
-            Section.around(SettingSyntax.TCP_ADDRESS.doc("Where the gateway serves `/metrics` to scrapers."));
 
     /// Every key of the file.
     public static final Section<GatewayConfiguration> KEYS = Section.of(
@@ -75,8 +73,7 @@ public record GatewayConfiguration(
                     section("admin", AdminSettings.KEYS)
                             .doc("The address that serves the management API, the console, `/livez`, `/readyz` and"
                                     + " `/metrics`, and who may use it."),
-                    optionalSection("metrics", METRICS)
-                            .in("metricsAddress")
+                    optionalSection("metrics", MetricsSettings.KEYS)
                             .needsRestart()
                             .doc("A second address for /metrics, for scrapers that must not reach the admin address."),
                     optionalSection("control", ControlChannelSettings.KEYS)
@@ -102,6 +99,11 @@ public record GatewayConfiguration(
         clusters = List.copyOf(clusters);
     }
 
+    /// The address that serves only the metrics; null if there is none.
+    public @Nullable HostAndPort metricsAddress() {
+        return metrics == null ? null : metrics.address();
+    }
+
     /// Returns this configuration with the clusters' files of source addresses read again by `reader`. A
     /// cluster that this does not change stays the same object.
     public GatewayConfiguration withSourceFiles(SourceFileReader reader) {
@@ -110,7 +112,7 @@ public record GatewayConfiguration(
             return access.equals(cluster.access()) ? cluster : cluster.withAccess(access);
         });
         return new GatewayConfiguration(
-                gateway, admin, metricsAddress, control, store, log, tracing, listeners, changed.toList());
+                gateway, admin, metrics, control, store, log, tracing, listeners, changed.toList());
     }
 
     /// The clusters that a listener's routes lead to and that the file does not declare; they must be

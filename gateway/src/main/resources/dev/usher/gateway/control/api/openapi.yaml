@@ -238,7 +238,7 @@ paths:
     get:
       operationId: explain
       summary: Why exchanges are served or refused, and by which Director
-      description: About this gateway only. With `source` and without `request_id`, the default is one hypothetical exchange, which is taken through the stages now; it counts against no limit. Otherwise the newest exchanges that match, as they happened; of ended ones the gateway keeps `gateway.explain_history`. `directors` is empty without DIRECTOR_READ.
+      description: About this gateway only. With `source` and without `request_id`, the default is one hypothetical exchange, which is taken through the stages now; it counts against no limit. Otherwise the newest exchanges that match, as they happened; of ended ones the gateway keeps `gateway.explain_history`. `directors` is empty without DIRECTOR_READ. Without CLUSTER_READ, the parameter `token` is refused, `token` and `director_path` are null, and only the stages `connection`, `tls` and `allow_list` have a `detail`.
       tags: [Gateway]
       x-permissions: [DEVICE_READ]
       parameters:

@@ -214,7 +214,8 @@ class InitCommandTest {
                         "s3cret",
                         read("admin.password").strip(),
                         read("store.key").strip());
-        assertSecret("store.url", "store.key", "admin.password");
+        assertThat(read("usher.yaml")).contains("token_file: metrics.token").doesNotContain(read("metrics.token"));
+        assertSecret("store.url", "store.key", "admin.password", "metrics.token");
     }
 
     @ParameterizedTest

@@ -12,9 +12,9 @@ import dev.usher.gateway.testkit.TestCertificates;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstUserSetupIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Pattern PASSWORD = Pattern.compile("(?m)^Password, shown this once: (\\S{24})$");
 
     @TempDir
     private Path folder = Path.of("");
@@ -32,12 +31,14 @@ class FirstUserSetupIT {
     private final int admin = ports.findFree();
 
     @Test
-    void thePasswordIsPrintedOnceAndStaysValidAfterARestart() throws Exception {
+    void withoutATerminalThePasswordGoesIntoAFileAndStaysValidAfterARestart() throws Exception {
         String password;
         try (var first = start("first.log", "")) {
-            var printed = PASSWORD.matcher(first.output());
-            assertThat(printed.find()).as(first.output()).isTrue();
-            password = printed.group(1);
+            var file = folder.resolve("data/first-user.password");
+            assertThat(first.output()).contains(file.toString());
+            password = Files.readString(file).strip();
+            assertThat(first.output()).doesNotContain(password);
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             assertThat(first.output()).contains("\nFirst user: admin@localhost,");
             assertThat(login(password)).isEqualTo(201);
             assertThat(login(password + "x")).isEqualTo(401);
@@ -76,7 +77,7 @@ class FirstUserSetupIT {
         }
     }
 
-    /// Its password is shown once, so a start that fails for another mistake must not use it up.
+    /// Its password is handed out once, so a start that fails for another mistake must not use it up.
     @Test
     @Tag("soak")
     void noFirstUserIsCreatedWhenAListenersCertificateIsMissing() throws Exception {

@@ -42,6 +42,7 @@ class ManualExamplesTest {
 
         Files.copy(folder.resolve("certs/collectors-ca.crt"), folder.resolve("ca.crt"));
         Files.writeString(folder.resolve("token"), "credential");
+        Files.writeString(folder.resolve("metrics.token"), "scraper");
         var inPod = example.replace("/var/run/secrets/kubernetes.io/serviceaccount/", "");
 
         var loaded = GatewayConfiguration.parse("gateway.yaml", complete(inPod), folder, _ -> null);

@@ -23,6 +23,7 @@ public final class ReferenceConfigFiles {
         Files.writeString(certs.resolve("collectors-ca.crt"), COLLECTORS_AUTHORITY);
         var secrets = Files.createDirectories(folder.resolve("secrets"));
         Files.writeString(secrets.resolve("store-password"), "password");
+        Files.writeString(secrets.resolve("metrics-token"), "scraper");
         Files.writeString(secrets.resolve("store-key"), "0123456789abcdef".repeat(4));
     }
 }

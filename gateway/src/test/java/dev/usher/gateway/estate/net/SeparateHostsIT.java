@@ -154,7 +154,7 @@ class SeparateHostsIT {
         Eventually.holds(
                 "it is not ready", PROMISE, () -> estate.state(other(master)).equals("FAULT"));
         assertThat(estate.run(other(master), "curl -s http://127.0.0.1:8480/readyz?verbose"))
-                .contains("reaches no Director, but " + master + " does");
+                .contains("reaches no Director, but another one does");
 
         cluster.postgresql.kill();
 

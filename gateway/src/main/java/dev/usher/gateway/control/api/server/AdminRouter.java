@@ -5,10 +5,12 @@ import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.ReadinessCondition;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.console.ConsoleFileHandler;
 import dev.usher.gateway.control.console.ManualHandler;
 import dev.usher.gateway.control.store.StoreUnavailableException;
+import dev.usher.gateway.core.model.Permission;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -17,20 +19,23 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Maps the paths of the management API, console, health endpoints and metrics to their handlers.
 final class AdminRouter {
 
     /// How many metrics pages one connection may have at most that are being rendered or wait to be read. The
-    /// pages are large and need no authentication, so not every stream of an HTTP/2 connection may hold one.
+    /// pages are large and may need no authentication, so not every stream of an HTTP/2 connection may hold one.
     static final int UNSENT_METRICS_MAX = 2;
 
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -53,10 +58,9 @@ final class AdminRouter {
     static Router adminRouter(Vertx vertx, AdminApiDependencies dependencies, AdminConnectionLimiter connections) {
         var routes = new AdminRouter(vertx, dependencies);
         routes.router.route().handler(AdminRouter::rejectDotSegments);
-        routes.addHealthAndMetrics();
-        routes.addApi(
-                ApiOperationTable.all(vertx, dependencies),
-                new ApiCallerAuthenticator(dependencies.authentication(), connections));
+        var authenticator = new ApiCallerAuthenticator(dependencies.authentication(), connections);
+        routes.addHealthAndMetrics(authenticator);
+        routes.addApi(ApiOperationTable.all(vertx, dependencies), authenticator);
         routes.router.routeWithRegex(ConsoleFileHandler.PATHS).handler(onlyGet(new ConsoleFileHandler()));
         routes.router.routeWithRegex(ManualHandler.PATHS).handler(onlyGet(new ManualHandler()));
         return routes.withFallbacks();
@@ -79,9 +83,12 @@ final class AdminRouter {
     }
 
     /// Returns the router of the listener that serves only the metrics.
-    static Router metrics(Vertx vertx, AdminApiDependencies dependencies) {
+    ///
+    /// @param tokenFile the file with the token that scrapers must send; null if they need none
+    static Router metrics(Vertx vertx, AdminApiDependencies dependencies, @Nullable Path tokenFile) {
         var routes = new AdminRouter(vertx, dependencies);
-        routes.get("/metrics", routes::metrics);
+        var token = tokenFile == null ? null : new ScrapeToken(tokenFile);
+        routes.get("/metrics", context -> routes.metrics(context, token));
         return routes.withFallbacks();
     }
 
@@ -99,10 +106,28 @@ final class AdminRouter {
         context.next();
     }
 
-    private void addHealthAndMetrics() {
+    private void addHealthAndMetrics(ApiCallerAuthenticator authenticator) {
         get("/livez", this::livez);
         get("/readyz", this::readyz);
-        get("/metrics", this::metrics);
+        get("/metrics", context -> metricsForViewers(context, authenticator));
+    }
+
+    /// Sends the metrics to a client on this machine, or to a caller who may read all objects, because the
+    /// metrics name clusters, tokens, tenants, Directors and Devices.
+    private void metricsForViewers(RoutingContext context, ApiCallerAuthenticator authenticator) {
+        if (authenticator.isFromLoopback(context.request())) {
+            metrics(context, null);
+            return;
+        }
+        authenticator
+                .authenticate(context)
+                .map(caller -> {
+                    Stream.of(Permission.CLUSTER_READ, Permission.DIRECTOR_READ, Permission.DEVICE_READ)
+                            .forEach(needed -> OperationAccessRule.of(needed).check(caller.user()));
+                    metrics(context, null);
+                    return caller;
+                })
+                .onFailure(context::fail);
     }
 
     /// Adds the routes of the API operations, and one that answers any other API path with 404 after
@@ -169,14 +194,23 @@ final class AdminRouter {
 
     /// Sends the metrics page, which a worker thread renders, as that takes milliseconds. Answers 429 if the
     /// connection already has [#UNSENT_METRICS_MAX] unsent pages.
-    private void metrics(RoutingContext context) {
+    ///
+    /// @param token the token that the request must have; null if it needs none
+    private void metrics(RoutingContext context, @Nullable ScrapeToken token) {
         var connection = context.request().connection();
         if (unsentMetrics.getOrDefault(connection, 0) >= UNSENT_METRICS_MAX) {
             var detail = "Too many scrapes on this connection (expected: at most " + UNSENT_METRICS_MAX + " at once).";
             throw new ProblemException(new Problem(429, "too_many_scrapes", detail).withHeader("Retry-After", "1"));
         }
         unsentMetrics.merge(connection, 1, Integer::sum);
-        vertx.executeBlocking(() -> Buffer.buffer(dependencies.metrics().get()), false)
+        var authorization = context.request().getHeader("Authorization");
+        Callable<Buffer> render = () -> {
+            if (token != null) {
+                token.check(authorization);
+            }
+            return Buffer.buffer(dependencies.metrics().get());
+        };
+        vertx.executeBlocking(render, false)
                 .onFailure(context::fail)
                 .compose(page -> ApiResponseWriter.sendBody(context.request(), METRICS_TYPE, page))
                 .onComplete(_ -> onMetricsSent(connection));

@@ -5,6 +5,7 @@ import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.certificate.ServerKeyOptions;
+import dev.usher.gateway.core.config.process.MetricsSettings;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -44,7 +45,7 @@ public final class AdminServer extends VerticleBase {
     private static final Pattern INVALID_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     private final AdminServerBinding binding;
-    private final @Nullable AdminServerBinding metricsBinding;
+    private final @Nullable MetricsSettings metrics;
     private final AdminApiDependencies dependencies;
 
     /// The listening servers: first that of the admin address, and then that of the metrics address if there is
@@ -52,11 +53,9 @@ public final class AdminServer extends VerticleBase {
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
 
     private AdminServer(
-            AdminServerBinding binding,
-            @Nullable AdminServerBinding metricsBinding,
-            AdminApiDependencies dependencies) {
+            AdminServerBinding binding, @Nullable MetricsSettings metrics, AdminApiDependencies dependencies) {
         this.binding = binding;
-        this.metricsBinding = metricsBinding;
+        this.metrics = metrics;
         this.dependencies = dependencies;
     }
 
@@ -67,7 +66,7 @@ public final class AdminServer extends VerticleBase {
     public static Future<AdminServer> deploy(
             Vertx vertx,
             AdminServerBinding admin,
-            @Nullable AdminServerBinding metrics,
+            @Nullable MetricsSettings metrics,
             AdminApiDependencies dependencies) {
         var verticle = new AdminServer(admin, metrics, dependencies);
         return vertx.deployVerticle(verticle).map(verticle);
@@ -78,10 +77,14 @@ public final class AdminServer extends VerticleBase {
     @Override
     public Future<?> start() {
         var admin = serve(binding, "admin.address", limiter -> AdminRouter.adminRouter(vertx, dependencies, limiter));
-        return metricsBinding == null
-                ? admin
-                : admin.compose(
-                        _ -> serve(metricsBinding, "metrics.address", _ -> AdminRouter.metrics(vertx, dependencies)));
+        if (metrics == null) {
+            return admin;
+        }
+        var address = AdminServerBinding.plainHttp(
+                metrics.address().host(), metrics.address().port());
+        var tokenFile = metrics.tokenFile();
+        return admin.compose(
+                _ -> serve(address, "metrics.address", _ -> AdminRouter.metrics(vertx, dependencies, tokenFile)));
     }
 
     /// Ends the event streams, and then closes every connection.
@@ -103,7 +106,7 @@ public final class AdminServer extends VerticleBase {
 
     /// The port that serves only the metrics; -1 without one.
     public int metricsPort() {
-        return metricsBinding == null ? -1 : servers.getLast().actualPort();
+        return metrics == null ? -1 : servers.getLast().actualPort();
     }
 
     /// Uses the current certificate for new connections. Blocks.

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.api.server;
 
 import static dev.usher.gateway.control.api.operation.ApiCaller.BEARER;
 
+import dev.usher.foundation.address.HostSyntax;
 import dev.usher.gateway.control.api.operation.ApiCaller;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.api.operation.ProblemException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// site may have caused.
 final class ApiCallerAuthenticator {
 
-    private static final String CHALLENGE = "Bearer realm=\"usher\"";
+    static final String CHALLENGE = "Bearer realm=\"usher\"";
 
     private final AuthenticationDependencies authentication;
     private final AdminConnectionLimiter connections;
@@ -53,6 +54,11 @@ final class ApiCallerAuthenticator {
             throw csrfProblem();
         }
         return caller(request, ApiUser.ANONYMOUS, null);
+    }
+
+    /// Whether the request's client is on this machine. Behind a trusted proxy, that is the proxy's client.
+    boolean isFromLoopback(HttpServerRequest request) {
+        return HostSyntax.isLoopback(origins.sourceAddress(request));
     }
 
     private ApiCaller caller(HttpServerRequest request, ApiUser user, @Nullable LoginSession session) {
@@ -129,7 +135,7 @@ final class ApiCallerAuthenticator {
                 "The request may come from another site (expected: X-CSRF-Token: csrf of the session, own Origin).");
     }
 
-    private static ProblemException unauthorized(String code, String detail, String challenge) {
+    static ProblemException unauthorized(String code, String detail, String challenge) {
         return new ProblemException(new Problem(401, code, detail).withHeader("WWW-Authenticate", challenge));
     }
 }

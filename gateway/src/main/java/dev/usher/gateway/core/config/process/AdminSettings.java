@@ -48,7 +48,8 @@ public record AdminSettings(
                             + " entry."),
             list("users", UserSettings.KEYS)
                     .doc("People who may log in. With a store but neither users nor api_tokens, the first start"
-                            + " creates the user admin@localhost and prints its password once. The password's hash"
+                            + " creates the user admin@localhost. It prints the password once on a terminal, and"
+                            + " otherwise writes it to the file first-user.password. The password's hash"
                             + " is stored in first-user.json beside a SQLite database, or in PostgreSQL for all"
                             + " gateways. This user is valid until this list has an entry."),
             optionalSection("oidc", OidcSettings.KEYS)

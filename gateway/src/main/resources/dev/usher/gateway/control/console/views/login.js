@@ -73,7 +73,7 @@ const passwordLogin = (submit, known) => html`
   </form>
   ${singleSignOn.enabled ? providerLogin() : nothing}
   <p class="hint">
-    A new gateway prints its first password when it starts. Whoever runs it can set another one with
+    A new gateway says at its start where its first password is. Whoever runs it can set another one with
     <code>usher password</code>.
   </p>
 `;

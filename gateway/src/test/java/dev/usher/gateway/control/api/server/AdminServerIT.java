@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api.server;
 import static dev.usher.gateway.control.cluster.ClusterFixtures.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
@@ -16,6 +17,7 @@ import dev.usher.gateway.control.authentication.NoOperators;
 import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.core.config.process.MetricsSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
@@ -72,7 +74,7 @@ class AdminServerIT {
         AdminServer.deploy(
                         vertx,
                         AdminServerBinding.plainHttp("127.0.0.1", 0),
-                        AdminServerBinding.plainHttp("127.0.0.1", 0),
+                        new MetricsSettings(new HostAndPort("127.0.0.1", 0), null),
                         dependencies())
                 .onSuccess(server -> {
                     port = server.port();

@@ -197,6 +197,8 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
         if (text == null) {
             return null;
         }
+        // The answer would show whether a token has this name.
+        OperationAccessRule.of(Permission.CLUSTER_READ).check(request.user());
         if (TokenValue.wellFormed(text) || TokenValue.JWT.matcher(text).find()) {
             throw ProblemException.badQuery(TOKEN, "(not shown)", "the id or name of a token, never its value");
         }
@@ -226,7 +228,7 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
         var ageMillis = status == null || status.reachable() ? null : status.copyAgeMillis();
         Long ageSeconds = ageMillis == null ? null : TimeUnit.MILLISECONDS.toSeconds(ageMillis);
         var items = explanations.stream()
-                .map(each -> ExplanationResponse.of(each, user.hasPermission(Permission.DIRECTOR_READ)))
+                .map(each -> ExplanationResponse.of(each, user))
                 .toList();
         return JsonResponse.ok(new Explanations(dependencies.gatewayInfo().name(), ageSeconds, items));
     }

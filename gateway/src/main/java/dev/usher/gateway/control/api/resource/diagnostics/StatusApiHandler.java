@@ -118,7 +118,7 @@ public record StatusApiHandler(
                 Duration.ofMillis(uptimeMillis).toSeconds(),
                 !checks.containsValue(false),
                 checks,
-                gatewayInfo.configuration().get(),
+                configuration(user),
                 store(user),
                 snapshot.version(),
                 listeners.stream()
@@ -130,6 +130,15 @@ public record StatusApiHandler(
                 unknownRoutes,
                 up,
                 directors.size() - up);
+    }
+
+    /// Returns how the configuration was loaded. The problem of a reload needs `CLUSTER_READ`, because it quotes
+    /// the file, with the names of tokens and tenants.
+    private ConfigurationLoadStatus configuration(ApiUser user) {
+        var status = dependencies.gatewayInfo().configuration().get();
+        return status.reloadProblem() == null || user.hasPermission(Permission.CLUSTER_READ)
+                ? status
+                : new ConfigurationLoadStatus(status.loadedEpochMillis(), "the details need the permission CLUSTER_READ");
     }
 
     /// Lists the certificate files with their expiry, the earliest first.
