@@ -55,6 +55,20 @@ class UsherTest {
     }
 
     @Test
+    void saysWhatScrapersNeedIfOtherMachinesReachTheAdminAddress() throws IOException {
+        var file = Files.writeString(folder.resolve("gateway.yaml"), """
+                version: 1
+                admin: {trusted_proxies: [127.0.0.1]}
+                listeners: [{name: in, address: "127.0.0.1:0", target: {cluster: main, service: http}}]
+                clusters: [{name: main, directors: ["127.0.0.1:1"]}]
+                """);
+
+        assertThat(usher("validate", file.toString())).as(err::toString).isZero();
+
+        assertThat(err.toString()).contains("/metrics", "admin.api_tokens", "metrics.token_file");
+    }
+
+    @Test
     void warnsOfCertificatesThatWouldTurnAllSendersAway() throws IOException {
         var root = new TestCertificates();
         var past = TestCertificates.NOT_BEFORE.plusSeconds(1);

@@ -128,7 +128,9 @@ class InitCommandTest {
 
         assertThat(result.ok()).contains(": valid");
         assertThat(result.err.lines())
-                .allMatch(line -> flags.contains("STORE") && line.matches("note: .* route to cluster collectors, .*"));
+                .allMatch(line -> flags.contains("STORE")
+                        ? line.matches("note: .* route to cluster collectors, .*")
+                        : flags.contains("--admin") && line.startsWith("note: to scrape /metrics"));
     }
 
     @ParameterizedTest

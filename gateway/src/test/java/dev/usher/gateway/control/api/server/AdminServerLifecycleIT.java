@@ -3,7 +3,9 @@ package dev.usher.gateway.control.api.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.FreePorts;
+import dev.usher.gateway.core.config.process.MetricsSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -52,7 +54,7 @@ class AdminServerLifecycleIT {
         return AdminServer.deploy(
                 vertx,
                 AdminServerBinding.plainHttp("127.0.0.1", adminPort),
-                AdminServerBinding.plainHttp("127.0.0.1", metricsPort),
+                new MetricsSettings(new HostAndPort("127.0.0.1", metricsPort), null),
                 other.dependencies);
     }
 }
