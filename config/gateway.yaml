@@ -247,6 +247,7 @@ listeners:
           # has a path_prefix, paths with a segment .. are rejected, as servers interpret them differently. Default: none.
           path_prefix: /v1/
           # Only the methods and paths that the senders of these protocols need; docs/reference/ingest.md lists them. Default: none.
+          # Without this key and path_prefix, a service that adds a secret or a tenant gets all of them but elasticsearch_bulk.
           ingest: [otlp_http]
           # Headers that the request must have, each with exactly this value. Default: none.
           header:
@@ -260,7 +261,8 @@ listeners:
           cluster: eu-west
           # A service that all its Directors have. Required.
           service: otlp_http
-      - target:
+      - match: {ingest: [otlp_http, remote_write]}
+        target:
           cluster: eu-west
           service: http
     # Limits.

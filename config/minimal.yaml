@@ -1,11 +1,11 @@
-# The smallest gateway: plain HTTP on this machine, and three Directors.
+# The smallest gateway: OTLP without TLS on this machine, and three Directors.
 # gateway.yaml explains the settings.
 version: 1
 
 listeners:
   - name: agents
     address: 127.0.0.1:8080
-    target: {cluster: local, service: http}
+    routes: [{match: {ingest: [otlp_http, otlp_grpc]}, target: {cluster: local, service: http}}]
 
 clusters:
   - name: local

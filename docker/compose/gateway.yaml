@@ -33,13 +33,15 @@ listeners:
     address: 0.0.0.0:8443
     tls: {certificates: [{cert_file: /secrets/gateway.crt, key_file: /secrets/gateway.key}]}
     routes:
-      - {match: {header: {content-type: application/grpc}}, target: {cluster: main, service: grpc}}
-      - {target: {cluster: main, service: http}}
+      - {match: {ingest: [otlp_grpc, otel_arrow]}, target: {cluster: main, service: grpc}}
+      - match: {ingest: [otlp_http, remote_write, loki_push, splunk_hec, influx_write]}
+        target: {cluster: main, service: http}
   - name: http
     address: 0.0.0.0:8080
     routes:
-      - {match: {header: {content-type: application/grpc}}, target: {cluster: main, service: grpc}}
-      - {target: {cluster: main, service: http}}
+      - {match: {ingest: [otlp_grpc, otel_arrow]}, target: {cluster: main, service: grpc}}
+      - match: {ingest: [otlp_http, remote_write, loki_push, splunk_hec, influx_write]}
+        target: {cluster: main, service: http}
   # Syslog has no token; compose.yaml publishes its port on loopback only. The spools are in the volume `gateway`.
   - name: syslog-tcp
     protocol: tcp

@@ -30,19 +30,24 @@ log:
 
 # With cluster_of, a sender's token or registered Device chooses its cluster, so a new cluster needs no change here.
 # The cluster main gets all other senders. Delete its routes to refuse them.
+# With ingest, Agents can only send. For other paths and for WebSockets, add routes with match: {path_prefix: PATH}.
 listeners:
   - name: agents
     address: 127.0.0.1:8080
     routes:
-      - target: {cluster_of: token, service: http}
-      - target: {cluster: main, service: http}
+      - match: {ingest: [otlp_http, otlp_grpc, otel_arrow, remote_write, loki_push, splunk_hec, influx_write]}
+        target: {cluster_of: token, service: http}
+      - match: {ingest: [otlp_http, otlp_grpc, otel_arrow, remote_write, loki_push, splunk_hec, influx_write]}
+        target: {cluster: main, service: http}
   # For Agents on other machines. The optional usher-gateway.socket holds this port, and needs this listener.
   # - name: agents-tls
   #   address: 0.0.0.0:8443
   #   tls: {certificates: [{cert_file: gateway.crt, key_file: gateway.key}]}
   #   routes:
-  #     - target: {cluster_of: token, service: http}
-  #     - target: {cluster: main, service: http}
+  #     - match: {ingest: [otlp_http, otlp_grpc, otel_arrow, remote_write, loki_push, splunk_hec, influx_write]}
+  #       target: {cluster_of: token, service: http}
+  #     - match: {ingest: [otlp_http, otlp_grpc, otel_arrow, remote_write, loki_push, splunk_hec, influx_write]}
+  #       target: {cluster: main, service: http}
   # For Devices; delete these two if your Directors take no syslog. Each spool keeps messages below data_dir while no
   # Director takes them. Syslog has no token, so give the cluster an allow-list before you change the address to 0.0.0.0.
   - name: syslog-tcp

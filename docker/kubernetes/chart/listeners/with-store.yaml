@@ -6,10 +6,10 @@
   routes:
     # Recommended: with the following two routes, each token leads to its own cluster, and a new cluster needs no route.
     # They are not the default, because an upgrade of the chart must not change where senders go.
-    # - {match: {path_prefix: /v1/}, target: {cluster_of: token, service: otlp_http}}
-    # - {target: {cluster_of: token, service: otlp_grpc}}
-    - {match: {path_prefix: /v1/}, target: {cluster: main, service: otlp_http}}
-    - {target: {cluster: main, service: otlp_grpc}}
+    # - {match: {ingest: otlp_http}, target: {cluster_of: token, service: otlp_http}}
+    # - {match: {ingest: [otlp_grpc, otel_arrow]}, target: {cluster_of: token, service: otlp_grpc}}
+    - {match: {ingest: otlp_http}, target: {cluster: main, service: otlp_http}}
+    - {match: {ingest: [otlp_grpc, otel_arrow]}, target: {cluster: main, service: otlp_grpc}}
 # Devices send no token, so only the cluster's allow-list protects the two syslog listeners.
 # Their spools share gateway.volumeSize.
 - name: syslog-tcp

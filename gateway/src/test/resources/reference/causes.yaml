@@ -50,6 +50,7 @@ never with:
   loop_detected: WebSocket, TCP, UDP
   no_healthy_director: WebSocket
   no_route: UDP
+  not_ingest: WebSocket, TCP, UDP
   over_fair_share: WebSocket, TCP, UDP
   plain_http_on_tls: gRPC, WebSocket, TCP, UDP
   rate_limited: WebSocket
@@ -101,7 +102,8 @@ meanings:
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
   loop_detected: The request has come back, through listeners, other gateways or proxies, to the listener and route that have relayed it, or has passed ten gateways. The HTTP status is 503 and not 508, so that senders keep their data.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.
-  no_route: No route of the listener matches the host, method, path and headers of the request. On a TCP listener, no route matches the TLS server name.
+  no_route: No route of the listener matches the host, method, path and headers of the request. On a TCP listener, no route matches the TLS server name. A request other than a POST or PUT, and any gRPC call, also gets this cause if it may not have [its service's secret or tenant](../traffic/routing.md#let-senders-only-send).
+  not_ingest: A POST or PUT belongs to no [ingest protocol](ingest.md) that its route passes. Either the route has `ingest`, or its service adds a secret or a tenant and the route names no paths. The status is 503, so that the sender keeps its data. A gRPC call gets `no_route` instead.
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
   over_fair_share: The Directors of a cluster with `balancing.fair_share` are full, and the request's tenant has sent more than [its share](../traffic/rate-limits.md#fair-shares).
@@ -161,6 +163,7 @@ remedies:
   loop_detected: Follow the request id through the access logs of the gateways, and correct the target, fallback or copy that leads back. Two gateways that are each other's fallback refuse this way while both clusters are down.
   no_healthy_director: Run `usher get directors` to see why each one is out. Start the Directors, end their drains, or correct the cluster's `health` settings if the checks ask the wrong port or path.
   no_route: Compare the request with the listener's `routes`, for example with `usher explain --source IP --listener NAME --host HOST --path PATH`, and with [what `ingest` matches](ingest.md). Correct the client's address, or add a route.
+  not_ingest: "Nothing, if the request is a query. If it sends data, add its protocol to `match.ingest`, or add a route with `match: {path_prefix: PATH}`. The flags are `--ingest` and `--path-prefix`. `usher explain --refused` shows the line with the path."
   not_ready: Send traffic only to gateways whose `/readyz` answers 200. If the state lasts, `/readyz?verbose` and `usher get gateway` show what is missing.
   overloaded: Read `detail` in the access log, and check `usher_shedding_load` and `usher_director_in_flight`. Give the gateway more memory or processors, add gateways or Directors, or raise the limit that was reached.
   over_fair_share: Nothing, if the flood is short and the Agents repeat their requests. Otherwise let the tenant that `usher status` names send less, or add Directors.

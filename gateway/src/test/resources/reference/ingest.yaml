@@ -1,7 +1,7 @@
 introduction: |
   # Ingest protocols
 
-  A route with [`match.ingest`](../traffic/routing.md#let-senders-only-send) lets senders send data, and keeps them from querying or administering the backend. It takes only the methods and paths that this page lists for the protocols that the route names. Any other request goes on to the next route, and gets 404 `no_route` if no route matches.
+  A route with [`match.ingest`](../traffic/routing.md#let-senders-only-send) lets senders send data, and keeps them from querying or administering the backend. It takes only the methods and paths that this page lists for the protocols that the route names. Any other request goes on to the next route, and is refused if no route matches: a POST or PUT with 503 `not_ingest`, a gRPC call with UNIMPLEMENTED, and any other request with 404 `no_route`.
   The lists follow the source code and documentation of senders and backends. If your sender needs a path that is missing here, add a route with `path_prefix` and `method`.
 
   The Director gets the path as the sender spelled it, and servers interpret unusual spellings differently. A request therefore matches `ingest` only if all of the following hold:
@@ -10,14 +10,16 @@ introduction: |
   - If the route also has a `path_prefix`, the path starts with that prefix. The protocol's path can follow the prefix, so the prefix `/otlp` matches `/otlp/v1/logs`. The prefix can also be a part of the protocol's own path, so the prefix `/v1/logs` matches only logs.
   - No query parameter has `method` in its name, because some servers let such a parameter override the method. Any other query is allowed.
   - The request has none of the headers `X-HTTP-Method-Override`, `X-HTTP-Method`, `X-Method-Override`, `X-Original-URL` and `X-Rewrite-URL`, which could override its method or its path.
-  - The request is neither a WebSocket nor a `GET`, `HEAD` or `OPTIONS` with a body. If it is a gRPC call, it can match only the protocol `otlp_grpc`.
+  - The request is neither a WebSocket nor a `GET`, `HEAD` or `OPTIONS` with a body. If it is a gRPC call, it can match only the protocols `otlp_grpc` and `otel_arrow`.
 
   `ingest` does not restrict what a request's body contains. A sender can write any data that the Director accepts for the sender's tenant, or with the credential that the gateway adds.
 protocols:
   otlp_http: |
     An OpenTelemetry SDK in a browser sends `OPTIONS` as its CORS preflight. That request carries no token, so it needs a route that [waives the token](../traffic/routing.md#requests-without-a-token).
   otlp_grpc: |
-    Only gRPC calls of these methods match `otlp_grpc`. gRPC reflection, gRPC health checks, gRPC-Web and OTel Arrow do not match. When you test one of these paths with `usher explain`, the command assumes a gRPC call, unless you give another `Content-Type`.
+    Only gRPC calls of these methods match `otlp_grpc`. gRPC reflection, gRPC health checks and gRPC-Web do not match. When you test one of these paths with `usher explain`, the command assumes a gRPC call, unless you give another `Content-Type`.
+  otel_arrow: |
+    These are the streams of the Collector's exporter `otelarrow`. Without a route, they get UNIMPLEMENTED, and the exporter turns to OTLP. The gateway cannot split them, so do not lead them to a cluster with `hash_on: trace_id` or `resource`.
   remote_write: |
     Vector's health check sends `GET` to the write path, and such a request does not match `remote_write`. Turn that check off with `healthcheck: {enabled: false}` on Vector's sink.
   loki_push: |
@@ -45,6 +47,9 @@ paths:
   /opentelemetry.proto.collector.metrics.v1.MetricsService/Export: metrics
   /opentelemetry.proto.collector.trace.v1.TraceService/Export: traces
   /opentelemetry.proto.collector.profiles.v1development.ProfilesService/Export: profiles
+  /opentelemetry.proto.experimental.arrow.v1.ArrowLogsService/ArrowLogs: logs
+  /opentelemetry.proto.experimental.arrow.v1.ArrowMetricsService/ArrowMetrics: metrics
+  /opentelemetry.proto.experimental.arrow.v1.ArrowTracesService/ArrowTraces: traces
   /api/v1/write: Prometheus and VictoriaMetrics
   /api/v1/push: Mimir and Cortex
   /api/v1/receive: Thanos

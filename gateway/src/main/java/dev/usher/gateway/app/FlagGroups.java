@@ -20,7 +20,7 @@ public final class FlagGroups {
     /// The headings under which the help of `usher gateway` and `usher init` groups their flags. Each command
     /// lists only the flags that it has.
     private static final List<Job> GATEWAY_JOBS = List.of(
-            new Job("Senders", "--listen --protocol --syslog --allow --ingest --expires"),
+            new Job("Senders", "--listen --protocol --syslog --allow --ingest --path-prefix --expires"),
             new Job("TLS from senders", "--host --tls-certificate --tls-key --tls-client-ca"),
             new Job(
                     "Directors",

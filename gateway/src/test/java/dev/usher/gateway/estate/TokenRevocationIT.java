@@ -99,7 +99,9 @@ class TokenRevocationIT {
     private static String yaml(int port) {
         return """
                 listeners:
-                  - {name: agents, address: "127.0.0.1:%d", target: {cluster: local, service: http}}
+                  - name: agents
+                    address: "127.0.0.1:%d"
+                    routes: [{match: {path_prefix: /}, target: {cluster: local, service: http}}]
                 """.formatted(port);
     }
 

@@ -69,6 +69,7 @@ public final class ValidateCommand extends BaseCommand {
         }
         var now = Instant.ofEpochMilli(context().ticker().epochMillis());
         ClosedRoutes.notes(configuration, now).forEach(note -> err().println("note: " + note));
+        IngestOnlyNotes.of(configuration).forEach(note -> err().println("note: " + note));
         ClosedRoutes.warnings(configuration, now).forEach(warning -> err().println("warning: " + warning));
         noteScrapesOfAdminAddress(configuration);
         var problems = certificateProblems(configuration);

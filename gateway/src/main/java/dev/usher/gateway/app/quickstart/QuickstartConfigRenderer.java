@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.quickstart;
 
 import dev.usher.gateway.app.cli.base.ShellQuoting;
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.TokenValue;
 import io.netty.channel.epoll.Epoll;
@@ -146,7 +147,7 @@ record QuickstartConfigRenderer(
 
                 In a second terminal, send a request and a syslog message, and see the status:
 
-                  curl --cacert %7$s -H 'Authorization: Bearer %8$s' -d '{"event":1}' https://127.0.0.1:%5$d/events
+                  curl --cacert %7$s -H 'Authorization: Bearer %8$s' -d '{"event":1}' https://127.0.0.1:%5$d/v1/logs
                   %9$s
                   source %10$s && %11$s status
 
@@ -178,7 +179,7 @@ record QuickstartConfigRenderer(
 
                 Send a request by HTTP/2:
 
-                  curl -i --http2 --cacert %4$s -H 'Authorization: Bearer %5$s' https://127.0.0.1:%6$d
+                  curl -i --http2 --cacert %4$s -H 'Authorization: Bearer %5$s' -d hello https://127.0.0.1:%6$d/v1/logs
 
                 By gRPC, a log record of OpenTelemetry. "grpc-status: 0" means success:
 
@@ -197,7 +198,7 @@ record QuickstartConfigRenderer(
                 See what happens when a Director fails. Open a second terminal and keep sending requests:
 
                   source %8$s
-                  while sleep 0.3; do curl -s --cacert "$USHER_CA" -H "Authorization: Bearer $USHER_TOKEN" $USHER_AGENT_URL/; done
+                  while sleep 0.3; do curl -s --cacert "$USHER_CA" -H "Authorization: Bearer $USHER_TOKEN" -d hello $USHER_AGENT_URL/v1/logs; done
 
                 Open a third terminal, and kill the first Director. The other two answer all requests:
 
@@ -310,14 +311,19 @@ record QuickstartConfigRenderer(
     private String listener(String name, String host, int port, boolean tls) {
         var tlsSection = "    tls: {certificates: [{cert_file: " + quoted(directory.certificateFile()) + ", key_file: "
                 + quoted(directory.keyFile()) + "}]}\n";
+        var protocols =
+                IngestProtocol.SEND_ONLY.stream().map(IngestProtocol::written).collect(Collectors.joining(", "));
         return """
                   - name: %s
                     protocol: http
                     address: "%s:%d"
                 %s    routes:
-                      - target: {cluster_of: token, service: http}
-                      - target: {cluster: quickstart, service: http}
-                """.formatted(name, host, port, tls ? tlsSection : "");
+                      - {match: {ingest: [%5$s]}, target: {cluster_of: token, service: http}}
+                      - {match: {ingest: [%5$s]}, target: {cluster: quickstart, service: http}}
+                      # The sample Directors take WebSockets here.
+                      - {match: {path_prefix: /hello}, target: {cluster_of: token, service: http}}
+                      - {match: {path_prefix: /hello}, target: {cluster: quickstart, service: http}}
+                """.formatted(name, host, port, tls ? tlsSection : "", protocols);
     }
 
     private static String quoted(Object value) {

@@ -6,7 +6,6 @@ import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.configreader.ScalarParser;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.base.JsonToYaml;
-import dev.usher.gateway.app.cli.base.TypedArguments;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerKind;
@@ -31,6 +30,7 @@ import picocli.CommandLine.TypeConversionException;
 /// reader checks their values.
 public final class GatewayFlags {
     static final String OTLP_GRPC = "otlp_grpc";
+    static final int OTLP_GRPC_PORT = 4317;
 
     /// Maps a part of a key path in the configuration file to the flag that sets that key, so that mistakes can
     /// name the flag.
@@ -45,6 +45,7 @@ public final class GatewayFlags {
             Map.entry(".host", "--to-host"),
             Map.entry("headers.set", "--to-header"),
             Map.entry("path_prefix", "--to"),
+            Map.entry("match.path_prefix", "--path-prefix"),
             Map.entry("match.ingest", "--ingest"),
             Map.entry("director_framing", "--director-framing"),
             Map.entry("director_protocol", "--director-protocol"),
@@ -111,13 +112,8 @@ public final class GatewayFlags {
                     + " proxy_v2; or none for a single exporter.")
     private @Nullable String sourceAddress;
 
-    @Option(
-            names = "--ingest",
-            preprocessor = TypedArguments.CommaList.class,
-            split = ",",
-            paramLabel = "PROTOCOL",
-            description = "Passes on only the requests by which these protocols send data, such as otlp_http.")
-    private @Nullable List<String> ingest;
+    @Mixin
+    RouteFlags paths = new RouteFlags();
 
     @Option(
             names = {"--tls-certificate", "--tls-cert"},
@@ -164,6 +160,10 @@ public final class GatewayFlags {
             throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
         }
         checkCombination(listensWithTls());
+        if (paths.firstGiven() != null) {
+            defaultToSendOnly();
+        }
+        chooseGrpcPort();
         boolean namesSpool = spool.hasPlace() || spool.hasSize();
         if (namesSpool && !isUdp() && protocol != ListenerKind.SYSLOG) {
             throw new IllegalArgumentException(
@@ -264,7 +264,7 @@ public final class GatewayFlags {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: http or grpc with " + forRequests + ")");
         }
-        if (pool.grpcPort != null && (protocol != ListenerKind.HTTP || !passes(OTLP_GRPC))) {
+        if (pool.grpcPort != null && (protocol != ListenerKind.HTTP || !paths.passesGrpc())) {
             throw new IllegalArgumentException("--otlp-grpc-port: " + pool.grpcPort
                     + " (expected: with --protocol http, and with otlp_grpc in any --ingest)");
         }
@@ -307,8 +307,8 @@ public final class GatewayFlags {
         if (pool.hashOn != null && !TypedText.keyword(pool.hashOn).equals("source")) {
             return "--hash-on " + pool.hashOn;
         }
-        if (ingest != null) {
-            return "--ingest";
+        if (paths.firstGiven() != null) {
+            return paths.firstGiven();
         }
         return mayBeSyslog() ? null : pool.serviceFlagForRequests();
     }
@@ -381,37 +381,26 @@ public final class GatewayFlags {
                 key == null ? null : paths.apply(key));
     }
 
-    /// Returns an object with the listener's `target`, or with its `routes` if `--ingest` or a gRPC port tells
-    /// requests apart.
+    /// Returns an object with the listener's `target` or `routes`.
     ///
     /// @param cluster how a target chooses its cluster: an object with `cluster` or with `cluster_of`
     JsonObject routes(JsonObject cluster) {
-        var target = cluster.copy().put("service", service());
-        if (ingest == null && pool.grpcPort == null) {
-            return JsonObject.of("target", target);
-        }
-        var routes = new ArrayList<JsonObject>();
-        var others = ingest;
-        if (pool.grpcPort != null) {
-            var grpc = cluster.copy().put("service", PoolFlags.GRPC_SERVICE);
-            routes.add(JsonObject.of("match", JsonObject.of("ingest", OTLP_GRPC), "target", grpc));
-            others = ingest == null
-                    ? null
-                    : ingest.stream()
-                            .filter(each -> !TypedText.keyword(each).equals(OTLP_GRPC))
-                            .toList();
-        }
-        if (others == null) {
-            routes.add(JsonObject.of("target", target));
-        } else if (routes.isEmpty() || !others.isEmpty()) {
-            routes.add(JsonObject.of("match", JsonObject.of("ingest", others), "target", target));
-        }
-        return JsonObject.of("routes", routes);
+        return paths.routes(
+                cluster.copy().put("service", service()),
+                pool.grpcPort == null ? null : cluster.copy().put("service", PoolFlags.GRPC_SERVICE));
     }
 
-    /// Whether `--ingest` lets the requests of this protocol pass.
-    boolean passes(String ingestProtocol) {
-        return ingest == null || ingest.stream().map(TypedText::keyword).anyMatch(ingestProtocol::equals);
+    /// Lets the ingest protocols pass that can only send, unless `--ingest` names others.
+    void defaultToSendOnly() {
+        paths.defaultToSendOnly(
+                pool.hashOn != null && List.of("trace_id", "resource").contains(TypedText.keyword(pool.hashOn)));
+    }
+
+    /// Leads gRPC calls to OTLP's gRPC port if the Directors listen at OTLP's HTTP port.
+    void chooseGrpcPort() {
+        if (protocol == ListenerKind.HTTP && pool.grpcPort == null && paths.passesGrpc() && pool.hasOtlpHttpPort()) {
+            pool.grpcPort = OTLP_GRPC_PORT;
+        }
     }
 
     static JsonObject withoutNulls(JsonObject object) {

@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 /// The flags of `usher init`: those of the one-line start, and those for certificates, the token and the store.
 final class InitFlags {
     private static final String SYSLOG_ADDRESS = ":5514";
-    static final int OTLP_GRPC_PORT = 4317;
 
     @Mixin
     GatewayFlags gateway = new GatewayFlags();
@@ -71,6 +70,9 @@ final class InitFlags {
             syslogUdpAddress = GatewayFlags.withHost(gateway.listen);
         } else {
             gateway.listen = defaultAddress();
+        }
+        if (usesToken()) {
+            gateway.defaultToSendOnly();
         }
         chooseOtlpDefaults();
         gateway.checkCombination(gateway.clientAuthority != null || (store == null && gateway.listensWithTls()));
@@ -130,16 +132,10 @@ final class InitFlags {
     /// Fills in defaults if the Directors listen at OTLP's HTTP port: they get syslog as OTLP logs, and gRPC
     /// calls at OTLP's gRPC port.
     private void chooseOtlpDefaults() {
-        var pool = gateway.pool;
-        if (!pool.hasOtlpHttpPort()) {
-            return;
-        }
-        if (gateway.mayBeSyslog() && gateway.directorProtocol == null) {
+        if (gateway.pool.hasOtlpHttpPort() && gateway.mayBeSyslog() && gateway.directorProtocol == null) {
             gateway.directorProtocol = DirectorProtocol.OTLP_HTTP;
         }
-        if (gateway.protocol == ListenerKind.HTTP && pool.grpcPort == null && gateway.passes(GatewayFlags.OTLP_GRPC)) {
-            pool.grpcPort = OTLP_GRPC_PORT;
-        }
+        gateway.chooseGrpcPort();
     }
 
     private void checkProtection() {

@@ -81,7 +81,7 @@ record InitSummary(
         }
         boolean sendsHttp =
                 gateway.protocol == ListenerKind.HTTP || gateway.directorProtocol == DirectorProtocol.OTLP_HTTP;
-        if (sendsHttp && gateway.pool.hasPort(InitFlags.OTLP_GRPC_PORT)) {
+        if (sendsHttp && gateway.pool.hasPort(GatewayFlags.OTLP_GRPC_PORT)) {
             notes.add("port 4317 of a collector usually takes only gRPC, so OTLP by HTTP and syslog would fail;"
                     + " give the collectors' port 4318, and gRPC still goes to 4317");
         }
@@ -145,10 +145,10 @@ record InitSummary(
     private @Nullable String curl(String url) {
         var curl = "curl --cacert " + trustedFile() + clientCertificate("--") + " -H \"Authorization: Bearer $(cat "
                 + file(InitCommand.TOKEN) + ")\"";
-        if (flags.gateway.protocol == ListenerKind.HTTP && flags.gateway.passes("otlp_http")) {
+        if (flags.gateway.protocol == ListenerKind.HTTP && flags.gateway.paths.passes("otlp_http")) {
             return curl + " -H 'Content-Type: application/json' -d '{}' " + quote(url + "/v1/logs");
         }
-        if (flags.gateway.passes(GatewayFlags.OTLP_GRPC)) {
+        if (flags.gateway.paths.passes(GatewayFlags.OTLP_GRPC)) {
             // Five zero bytes are an empty gRPC message.
             return "head -c 5 /dev/zero | " + curl
                     + " -H 'Content-Type: application/grpc' -H 'TE: trailers' --data-binary @- -sS -D - -o /dev/null "

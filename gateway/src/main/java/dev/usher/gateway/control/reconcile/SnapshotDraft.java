@@ -8,7 +8,6 @@ import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.MissingServices;
-import dev.usher.gateway.core.config.OpenRouteCheck;
 import dev.usher.gateway.core.config.OtlpServiceCheck;
 import dev.usher.gateway.core.config.TcpTenantCheck;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
@@ -89,8 +88,7 @@ public final class SnapshotDraft {
         return listeners.stream()
                 .flatMap(listener -> Stream.of(
                         TcpTenantCheck.warnings(listener, stored),
-                        OtlpServiceCheck.problems(listener, stored),
-                        OpenRouteCheck.warnings(listener, stored)))
+                        OtlpServiceCheck.problems(listener, stored)))
                 .flatMap(List::stream)
                 .toList();
     }

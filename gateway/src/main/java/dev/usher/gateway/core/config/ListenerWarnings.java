@@ -27,7 +27,6 @@ record ListenerWarnings(ListenerSettings listener, ClusterSettings cluster, Cons
             }
         }
         TcpTenantCheck.warnings(listener, List.of(cluster)).forEach(text -> warn("services", "protocol", text));
-        OpenRouteCheck.warnings(listener, List.of(cluster)).forEach(text -> warn("services", "routes", text));
     }
 
     private void checkTokens(TokenRequirement requirement, boolean hasTokens, boolean lacksTokens) {

@@ -28,6 +28,8 @@ public enum RejectionCause {
     TOKEN_ATTRIBUTE_MISSING,
     /// No route of the listener matches.
     NO_ROUTE,
+    /// A POST or PUT is refused only because it belongs to no ingest protocol that its route passes.
+    NOT_INGEST,
     /// The request's head, the PROXY header or the token of a TCP connection did not arrive in time.
     HEADER_TIMEOUT,
     /// A request's body, a message or a datagram exceeds its size limit.

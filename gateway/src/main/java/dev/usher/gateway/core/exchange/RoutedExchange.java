@@ -3,6 +3,7 @@ package dev.usher.gateway.core.exchange;
 import dev.usher.gateway.core.config.cluster.PathPrefix;
 import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.CopyTarget;
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.config.listener.RouteTarget;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAddress;
@@ -111,6 +112,20 @@ public record RoutedExchange(
     /// `..` in that path.
     public boolean mayLeavePrefix(RoutableRequest request) {
         return (pathPrefix() != null || strippedPrefix() != null) && request.pathMayLeavePrefix();
+    }
+
+    /// Whether the HTTP request would get the service's secret or tenant although it may do more than send data,
+    /// and the route does not name its paths. A preflight without a token gets no secret, and can do nothing.
+    public boolean wouldMisuseIdentity(RoutableRequest request) {
+        return !listener.routes().get(route).match().namesPaths()
+                && headers().lendIdentity(pathPrefix())
+                && !(tokenWaived && request.methodIs("OPTIONS"))
+                && !IngestRequests.matches(request, IngestProtocol.SEND_ONLY, null);
+    }
+
+    /// Whether this exchange's service may get an HTTP request that was admitted for another service.
+    public boolean mayTake(RoutableRequest request) {
+        return !mayLeavePrefix(request) && !wouldMisuseIdentity(request);
     }
 
     /// Returns where a copy of this exchange's traffic goes (`copy_to`), or null if the traffic of its source

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.snapshot;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.PathPrefix;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.cluster.TenantHeaders;
@@ -125,6 +126,15 @@ public record ServiceHeaders(
     /// `waived`, the value of a secret is null.
     public void forEachFixed(boolean waived, BiConsumer<String, @Nullable String> action) {
         fixed.forEach((name, value) -> action.accept(name, waived && secret.contains(name) ? null : value.reveal()));
+    }
+
+    /// Whether requests get a secret, a tenant or an attribute of their token, by these headers or by `prefix`.
+    public boolean lendIdentity(@Nullable PathPrefix prefix) {
+        return !secret.isEmpty()
+                || !complete
+                || !fromAttributes.isEmpty()
+                || (prefix != null && prefix.attribute() != null)
+                || TenantHeaders.areAllAmong(replaced);
     }
 
     public Map<String, SecretText> ofHealthChecks() {

@@ -120,6 +120,12 @@ final class RejectionWords {
                         "no route of %s {matches|matched}",
                         "Correct the address at the senders, or add a route unless the request is a query."
                                 + " With cluster_of, assign the Device to a cluster.");
+            case NOT_INGEST ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "requests to %s {are|were} of no ingest protocol that passes",
+                        "Unless they are queries, add a route with match: {path_prefix: PATH}, or the flag"
+                                + " --path-prefix PATH. usher explain --refused shows the path.");
             case BAD_REQUEST, UNSUPPORTED_CODING ->
                 new TroubleWords(
                         Nature.FINAL,

@@ -29,7 +29,10 @@ record TroubleCourse(Trouble trouble, List<Step> steps) {
     /// The codes of the troubles that crawlers and probes cause for hours, so that their persistence alone
     /// shows no real sender.
     private static final Set<String> PROBE_CODES = Set.of(
-            RejectionCause.NO_ROUTE.code(), RejectionCause.BAD_REQUEST.code(), RejectionCause.HEADER_TIMEOUT.code());
+            RejectionCause.NO_ROUTE.code(),
+            RejectionCause.NOT_INGEST.code(),
+            RejectionCause.BAD_REQUEST.code(),
+            RejectionCause.HEADER_TIMEOUT.code());
 
     /// Returns the trouble's occurrences in the last `count` measuring steps, added up.
     Occurrences inLast(int count) {

@@ -251,7 +251,8 @@ record TroubleFindings(PairFigures pair, Advice advice) {
     }
 
     private List<ClusterName> clusters(Trouble trouble) {
-        if (trouble.code().equals(RejectionCause.NO_ROUTE.code())) {
+        if (trouble.code().equals(RejectionCause.NO_ROUTE.code())
+                || trouble.code().equals(RejectionCause.NOT_INGEST.code())) {
             return List.of();
         }
         var cluster = trouble.cluster();

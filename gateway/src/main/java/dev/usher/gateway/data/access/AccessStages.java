@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.access;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.IngestRequests;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RememberedRequest;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// Runs the stages that decide about access, and is the only place that defines their order. The [Authoriser]
 /// runs them for traffic, and a `RememberedRun` for a snapshot that is only proposed. *Confined to one thread.*
 public abstract class AccessStages {
+    /// The detail of a refusal that keeps a service's secret or tenant from a request.
+    private static final String ONLY_INGEST = "The service adds a secret or a tenant, so only requests of ingest"
+            + " protocols pass, unless the route names other paths with match.path_prefix (flag: --path-prefix).";
+
     final boolean isHttp;
 
     public AccessStages(boolean isHttp) {
@@ -78,6 +84,14 @@ public abstract class AccessStages {
                 }
                 if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
                     yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
+                }
+                // The path of a remembered request is not known.
+                if (isHttp
+                        && result instanceof Passed(var passed)
+                        && !(request instanceof RememberedRequest)
+                        && passed.routed().wouldMisuseIdentity(request)) {
+                    yield new Rejected<>(
+                            IngestRequests.refusalOf(request), passed.routed(), passed.token(), ONLY_INGEST);
                 }
                 yield isHttp ? TokenAuthenticationStage.checkHeaders(result, request) : result;
             }

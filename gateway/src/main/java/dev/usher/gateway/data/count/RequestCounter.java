@@ -151,7 +151,8 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
     private void onFailed(CountedRequest request, Trouble trouble, long bytes) {
         // A request with neither data nor a route, as for a browser's icon, counts as a stranger's even
         // if its address is known.
-        boolean stray = request.cause() == RejectionCause.NO_ROUTE && !request.announcesData();
+        boolean stray = (request.cause() == RejectionCause.NO_ROUTE || request.cause() == RejectionCause.NOT_INGEST)
+                && !request.announcesData();
         var admission = request.admission();
         if (admission != null && request.outcome() == ExchangeOutcome.PARTLY_REJECTED) {
             // A Director has read the export, so its sender is no scanner, even if it loses records of every export.

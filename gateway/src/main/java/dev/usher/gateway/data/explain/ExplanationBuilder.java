@@ -71,6 +71,9 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
         if (missingService != null) {
             return missingService;
         }
+        if (cause == RejectionCause.NOT_INGEST && entry.path() != null) {
+            return ErrorResponse.detail(cause).replace("PATH", entry.path());
+        }
         if (entry.detail() != null) {
             return entry.detail();
         }

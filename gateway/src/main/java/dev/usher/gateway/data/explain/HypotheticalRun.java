@@ -133,6 +133,7 @@ final class HypotheticalRun {
         int contentType = head.indexOf("content-type", 0);
         head.isGrpc = contentType < 0
                 ? IngestRequests.hasMethodAndPathOf(head, IngestProtocol.OTLP_GRPC, null)
+                        || IngestRequests.hasMethodAndPathOf(head, IngestProtocol.OTEL_ARROW, null)
                 : Http2HeadBuilder.isGrpc(AsciiString.of(head.value(contentType)));
         return head;
     }

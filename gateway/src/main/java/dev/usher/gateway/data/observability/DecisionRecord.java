@@ -59,7 +59,7 @@ public record DecisionRecord(
         return switch (cause) {
             case ACL_DENIED -> entry.cluster() != null || isUdp() ? Stage.ALLOW_LIST : Stage.CONNECTION;
 
-            case NO_ROUTE, UNKNOWN_CLUSTER, CLUSTER_DISABLED, LOOP_DETECTED -> Stage.ROUTE;
+            case NO_ROUTE, NOT_INGEST, UNKNOWN_CLUSTER, CLUSTER_DISABLED, LOOP_DETECTED -> Stage.ROUTE;
             case NOT_READY -> isRequest ? Stage.ROUTE : Stage.CONNECTION;
             case TLS_HANDSHAKE_FAILED, PLAIN_HTTP_ON_TLS, CLIENT_CERTIFICATE_INVALID -> Stage.TLS;
             case RATE_LIMITED -> usesTls() ? Stage.TLS : Stage.CONNECTION;

@@ -79,7 +79,17 @@ public final class RouteStage {
                 }
             }
         }
-        return unmatched;
+        return unmatched.equals(NO_ROUTE) && missesOnlyIngest(listener, source, request)
+                ? new StageResult.Rejected<>(IngestRequests.refusalOf(request))
+                : unmatched;
+    }
+
+    /// Whether the request meets all conditions of some route but `ingest`.
+    private static boolean missesOnlyIngest(ListenerPolicy listener, IpAddress source, RoutableRequest request) {
+        return listener.table().written().stream()
+                .anyMatch(route -> sourceMatches(route.match(), listener, source)
+                        && matchesApartFromIngest(route, request)
+                        && !ingestMatches(route.match(), request));
     }
 
     /// Returns the position of the sender's cluster among the routes that one configured route expands to. It
@@ -136,11 +146,18 @@ public final class RouteStage {
         if (request instanceof RememberedRequest remembered) {
             return remembered.matches(route);
         }
+        return matchesApartFromIngest(route, request) && ingestMatches(route.match(), request);
+    }
+
+    private static boolean ingestMatches(RouteMatch match, RoutableRequest request) {
+        return match.ingest().isEmpty() || IngestRequests.matches(request, match.ingest(), match.pathPrefix());
+    }
+
+    private static boolean matchesApartFromIngest(RoutingRule route, RoutableRequest request) {
         var match = route.match();
         var stripped = route.strippedPrefix();
         var prefix = match.pathPrefix();
         return (prefix == null || request.pathStartsWith(prefix))
-                && (match.ingest().isEmpty() || IngestRequests.matches(request, match.ingest(), prefix))
                 && methodMatches(match.methods(), request)
                 && hostMatches(match.host(), request)
                 && headersMatch(match.headers(), request)

@@ -43,6 +43,7 @@ const CAUSES = {
   loop_detected: 'The request went round a loop',
   no_healthy_director: 'No Director can take it',
   no_route: 'No route matches',
+  not_ingest: 'Not an ingest protocol that passes',
   not_ready: 'The gateway is not ready',
   over_fair_share: 'Over its share of a full cluster',
   overloaded: 'The gateway or the Directors are overloaded',

@@ -137,10 +137,11 @@ class ClosedFilesTest {
         var result = CommandResult.of(Map.of(), "validate", file.toString());
 
         assertThat(result.outWithCode(0)).contains("valid");
+        var err = result.err().replaceFirst("note: listener in passes only ingest protocols.*\n", "");
         if (words == null) {
-            assertThat(result.err()).isEmpty();
+            assertThat(err).isEmpty();
         } else {
-            assertThat(result.err()).startsWith("warning: ").contains(words);
+            assertThat(err).startsWith("warning: ").contains(words);
         }
     }
 }

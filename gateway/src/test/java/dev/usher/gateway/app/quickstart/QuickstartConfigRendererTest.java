@@ -52,7 +52,7 @@ class QuickstartConfigRendererTest {
                         "127.0.0.1:6514");
         assertThat(configuration.listeners()).allSatisfy(listener -> {
             assertThat(listener.routes().getFirst().clusterOf()).isNotNull();
-            assertThat(listener.routes().getLast().matchesEverything()).isTrue();
+            assertThat(listener.routes().getLast().cluster()).hasToString("quickstart");
         });
         assertThat(configuration.admin().address()).hasToString("127.0.0.1:9480");
         assertThat(requireNonNull(configuration.control()).address()).hasToString("127.0.0.1:9482");

@@ -173,7 +173,7 @@ final class RunningQuickstart implements AutoCloseable {
     }
 
     HttpResponse<String> post(HttpClient agent, boolean withToken) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(variable("USHER_AGENT_URL") + "/events"))
+        var request = HttpRequest.newBuilder(URI.create(variable("USHER_AGENT_URL") + "/v1/logs"))
                 .timeout(Duration.ofSeconds(20))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"event\":1}"));
         if (withToken) {

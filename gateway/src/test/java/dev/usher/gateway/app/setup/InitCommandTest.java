@@ -148,7 +148,7 @@ class InitCommandTest {
             HTTP --protocol flow | --source-address: missing
             HTTP --protocol flow --source-address syslog_header | --source-address: syslog_header
             HTTP --protocol syslog --expires 1y | http or grpc with --expires
-            HTTP --to-header Authorization:s3cret | flag: --ingest
+            HTTP --path-prefix api | --path-prefix: api
             --to 192.0.2.1:1 --host localhost --allow , | --allow: no address
             HTTP --spool spool | with --spool)
             HTTP --spool-size 1GiB | with --spool-size
@@ -351,7 +351,7 @@ class InitCommandTest {
 
     @Test
     void aFileWithAHeaderForTheDirectorsIsASecret() throws IOException {
-        init(HTTP + " --to-header Authorization:s3cret --ingest otlp_http").ok();
+        init(HTTP + " --to-header Authorization:s3cret").ok();
 
         assertSecret("usher.yaml");
     }

@@ -226,7 +226,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void aStoredPoolWithTenantsBehindATcpListenerOrAnOpenRouteIsWarnedOf() {
+    void aStoredPoolWithTenantsBehindATcpListenerIsWarnedOf() {
         gateway.adminApi().post(CLUSTERS, """
                 {"name": "tenants", "directors": ["127.0.8.1:%d"],
                  "services": {"default": {"headers": {"set": {"X-Tenant": {"token_attribute": "tenant"}}}}}}""".formatted(fleet.httpPort));
@@ -234,8 +234,7 @@ class DiscoveryIT {
         Eventually.holds(
                 "the log warns",
                 LIMIT,
-                () -> gateway.process().output().contains("TCP listener raw cannot set X-Tenant")
-                        && gateway.process().output().contains("listener open leads every path to tenants"));
+                () -> gateway.process().output().contains("TCP listener raw cannot set X-Tenant"));
         deletePool("tenants");
     }
 

@@ -93,7 +93,7 @@ class JwtFleetIT {
         try {
             for (int i = 0; i < tokens.size(); i++) {
                 agents.get(i)
-                        .send("POST / HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + tokens.get(i)
+                        .send("POST /v1/logs HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + tokens.get(i)
                                 + "\r\nContent-Length: 4\r\n\r\n" + namespace(i));
             }
             for (var agent : agents.subList(0, tokens.size())) {

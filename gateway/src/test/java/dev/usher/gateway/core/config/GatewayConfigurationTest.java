@@ -148,7 +148,17 @@ class GatewayConfigurationTest {
                                         null),
                                 cluster,
                                 new ServiceName("otlp_http")),
-                        new RoutingRule(RouteMatch.ALL, cluster, new ServiceName("http")));
+                        new RoutingRule(
+                                new RouteMatch(
+                                        null,
+                                        null,
+                                        List.of(IngestProtocol.OTLP_HTTP, IngestProtocol.REMOTE_WRITE),
+                                        List.of(),
+                                        List.of(),
+                                        null,
+                                        null),
+                                cluster,
+                                new ServiceName("http")));
         assertThat(listener.limits()).isEqualTo(new ListenerLimits(10_000, 1_000, 32 << 10, Long.MAX_VALUE));
     }
 
@@ -355,7 +365,6 @@ class GatewayConfigurationTest {
                 """.formatted(protocol, target));
 
         assertThat(found)
-                .filteredOn(warning -> !warning.contains("leads every path"))
                 .hasSize(warns ? 1 : 0)
                 .allSatisfy(warning -> assertThat(warning).contains("listener raw", "X-Scope-OrgID", "any tenant"));
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Reads `match.ingest`, and warns of routes that need it.
+/// Reads `match.ingest`.
 class IngestRoutesTest {
     private static final String ROUTE = "routes: [{match: {%s}, target: {cluster: loki, service: tenant}}]";
 
@@ -36,58 +36,12 @@ class IngestRoutesTest {
                 .hasMessageContaining(mistake);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            host: a.example                   | true
-            method: POST                      | true
-            path_prefix: /                    | true
-            path_prefix: /*                   | true
-            path_prefix: /v1/                 | false
-            ingest: otlp_http                 | false
-            ingest: otlp_http, path_prefix: / | false
-            """)
-    void onlyARouteWithoutAPathIsWarnedOf(String match, boolean warns) {
-        assertThat(warnings(ROUTE.formatted(match))).hasSize(warns ? 1 : 0);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            cluster: loki, service: tenant                                            | loki/tenant
-            cluster: loki, service: path                                              | loki/path
-            cluster: loki, service: fixed                                             | loki/fixed
-            cluster: loki, service: secret                                            | loki/secret
-            cluster: loki, service: text, fallback: {cluster: loki, service: secret}  | loki/secret
-            cluster: plain, copy_to: {cluster: loki, service: tenant}                 | loki/tenant
-            """)
-    void theWarningNamesTheServiceThatLendsAnIdentityAndWhatToAdd(String target, String service) {
-        assertThat(warnings("target: {" + target + "}"))
-                .singleElement()
-                .asString()
-                .contains("listeners[0].target: listener in leads every path to " + service + " with", "match.ingest");
-    }
-
     @Test
     void aTcpListenerThatBypassesAFixedTenantIsWarnedOf() {
         assertThat(warnings("protocol: tcp, target: {cluster: loki, service: fixed}"))
                 .singleElement()
                 .asString()
                 .contains("cannot set X-Scope-OrgID, so its clients can name any tenant at loki/fixed");
-    }
-
-    @Test
-    void aServiceWithoutTenantOrSecretMayGetEveryPath() {
-        assertThat(warnings("target: {cluster: loki, service: text, fallback: {cluster: plain}}"))
-                .isEmpty();
-    }
-
-    @Test
-    void theWarningNamesTheRouteAmongSeveral() {
-
-        assertThat(warnings("routes: [{match: {ingest: loki_push}, %1$s}, {%1$s}]"
-                        .formatted("target: {cluster: loki, service: tenant}")))
-                .singleElement()
-                .asString()
-                .contains("listeners[0].routes: routes[1] of listener in leads every path");
     }
 
     private static List<IngestProtocol> protocols(String match) {

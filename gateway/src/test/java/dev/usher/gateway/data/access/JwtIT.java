@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JwtIT {
 
     private static final JwtSigner SIGNER = JwtSigner.of("k", "EdDSA");
-    private static final String HTTP = "target: {cluster: main}";
+    private static final String HTTP = "routes: [{match: {path_prefix: /}, target: {cluster: main}}]";
+    private static final String TCP = "target: {cluster: main}, protocol: tcp";
 
     private final StubDirector director = StubDirector.scripted("d", connection -> {
         for (var request = connection.request(); request != null; request = connection.request()) {
@@ -244,7 +245,7 @@ class JwtIT {
     void aTcpSenderLosesNothingDuringTheCheckOrAtExpiry(String framing) throws IOException {
         try (var collector = new SocketDirector("c");
                 var gateway = options(
-                                HTTP + ", protocol: tcp, token: first_line" + framing, issuer("*"), collector.port())
+                                TCP + ", token: first_line" + framing, issuer("*"), collector.port())
                         .start()) {
             try (var brief = RawClient.connect(gateway.port())) {
                 brief.send("Bearer " + red + "\none\n");
@@ -270,7 +271,7 @@ class JwtIT {
     void aTcpSenderLosesNothingByAResetDuringTheCheck(String framing) throws IOException {
         try (var collector = new SocketDirector("c");
                 var gateway = options(
-                                HTTP + ", protocol: tcp, token: first_line" + framing, issuer("*"), collector.port())
+                                TCP + ", token: first_line" + framing, issuer("*"), collector.port())
                         .start()) {
             RawClient.connect(gateway.port()).send("Bearer " + red + "\none\n").reset();
 
@@ -282,7 +283,7 @@ class JwtIT {
     void aConnectRequestIsAnsweredAfterTheCheck() throws IOException {
         var request = "CONNECT a:1 HTTP/1.1\r\nProxy-Authorization: Bearer %s\r\n\r\nearly";
         try (var collector = new SocketDirector("c");
-                var gateway = options(HTTP + ", protocol: tcp, token: required", issuer("*"), collector.port())
+                var gateway = options(TCP + ", token: required", issuer("*"), collector.port())
                         .start();
                 var good = RawClient.connect(gateway.port());
                 var bad = RawClient.connect(gateway.port())) {

@@ -44,7 +44,7 @@ class IngestRoutingIT {
         try (var director = StubDirector.answering("d");
                 var gateway = start(director.port())) {
             for (var line : OTHERS) {
-                assertThat(status(gateway, request(line))).as(line).isEqualTo(404);
+                assertThat(status(gateway, request(line))).as(line).isEqualTo(refusalOf(line));
             }
             assertThat(status(gateway, WebSocketFrames.request("/", TOKEN + "\r\n")))
                     .isEqualTo(404);
@@ -71,7 +71,7 @@ class IngestRoutingIT {
                 }
                 for (var line : OTHERS) {
                     stream += 2;
-                    assertThat(status(client, stream, line)).as(line).isEqualTo("404");
+                    assertThat(status(client, stream, line)).as(line).isEqualTo("" + refusalOf(line));
                 }
             }
 
@@ -112,8 +112,13 @@ class IngestRoutingIT {
             assertThat(explain(gateway, "POST " + EXPORT)).isEqualTo(RejectionCause.TOKEN_MISSING);
             assertThat(explain(gateway, "POST " + EXPORT, GRPC)).isEqualTo(RejectionCause.TOKEN_MISSING);
             assertThat(explain(gateway, "POST " + EXPORT, "content-type: text/plain"))
-                    .isEqualTo(RejectionCause.NO_ROUTE);
+                    .isEqualTo(RejectionCause.NOT_INGEST);
         }
+    }
+
+    /// A POST may carry data, which its sender keeps only after a 503.
+    private static int refusalOf(String line) {
+        return line.startsWith("POST ") ? 503 : 404;
     }
 
     private static TestGateway start(int port) {

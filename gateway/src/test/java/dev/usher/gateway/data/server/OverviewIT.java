@@ -79,10 +79,12 @@ class OverviewIT {
 
             client.send("POST /v1/log HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\nx")
                     .reply();
-            assertThat(measure(gateway)).anyMatch(text -> text.contains("no route"));
+            assertThat(measure(gateway)).anyMatch(text -> text.contains("no ingest protocol"));
             assertThat(gateway.dataPlane().overview().findings())
-                    .filteredOn(each -> "no_route".equals(each.subject().code()))
-                    .allMatch(each -> each.subject().clusters().isEmpty());
+                    .filteredOn(each -> "not_ingest".equals(each.subject().code()))
+                    .isNotEmpty()
+                    .allMatch(each -> each.subject().clusters().isEmpty())
+                    .allMatch(each -> each.words().nextStep().contains("match: {path_prefix: PATH}"));
         }
     }
 

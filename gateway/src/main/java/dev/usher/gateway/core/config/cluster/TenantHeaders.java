@@ -53,6 +53,16 @@ public final class TenantHeaders {
         return isTenant(header, source) || names().contains(HeaderNames.fold(header));
     }
 
+    /// Whether `names` has all tenant headers, as the names that a service with a tenant removes do.
+    public static boolean areAllAmong(List<String> names) {
+        for (int i = 0; i < TABLE.size(); i++) {
+            if (!names.contains(TABLE.get(i).name)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Whether setting this header names the tenant. A fixed part of a tenant leaves the other part to the client.
     public static boolean isTenant(String header, HeaderSource source) {
         var known = TABLE.stream().filter(each -> each.name.equals(HeaderNames.fold(header)));

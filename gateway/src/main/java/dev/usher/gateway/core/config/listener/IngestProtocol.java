@@ -18,6 +18,10 @@ public enum IngestProtocol {
             at(IngestProtocol.GRPC_METRICS_PATH, "POST"),
             at(IngestProtocol.GRPC_TRACES_PATH, "POST"),
             at("/opentelemetry.proto.collector.profiles.v1development.ProfilesService/Export", "POST")),
+    OTEL_ARROW(
+            at("/opentelemetry.proto.experimental.arrow.v1.ArrowLogsService/ArrowLogs", "POST"),
+            at("/opentelemetry.proto.experimental.arrow.v1.ArrowMetricsService/ArrowMetrics", "POST"),
+            at("/opentelemetry.proto.experimental.arrow.v1.ArrowTracesService/ArrowTraces", "POST")),
     REMOTE_WRITE(
             at("/api/v1/write", "POST"),
             at("/api/v1/push", "POST"),
@@ -51,6 +55,10 @@ public enum IngestProtocol {
             at("/ping", "GET", "HEAD"),
             at("/health", "GET"));
 
+    /// The protocols that pass without being named. A bulk request of Elasticsearch can also delete.
+    public static final List<IngestProtocol> SEND_ONLY =
+            Stream.of(values()).filter(each -> each != ELASTICSEARCH_BULK).toList();
+
     public static final String HTTP_LOGS_PATH = "/v1/logs";
     public static final String HTTP_METRICS_PATH = "/v1/metrics";
     public static final String HTTP_TRACES_PATH = "/v1/traces";
@@ -83,7 +91,7 @@ public enum IngestProtocol {
     }
 
     public boolean isGrpc() {
-        return this == OTLP_GRPC;
+        return this == OTLP_GRPC || this == OTEL_ARROW;
     }
 
     /// Returns the protocol's name as it is written in a configuration, such as `otlp_http`.

@@ -150,9 +150,9 @@ public record RouteMatch(
         return new RouteMatch(host, pathPrefix, ingest, headers, methods, source, cluster);
     }
 
-    /// Whether the match excludes some paths, by `ingest` or by a path prefix other than `/`.
-    public boolean limitsPath() {
-        return !ingest.isEmpty() || (pathPrefix != null && !pathPrefix.equals("/"));
+    /// Whether the operator has said which paths pass, by `ingest` or by any `path_prefix`, even `/`.
+    public boolean namesPaths() {
+        return !ingest.isEmpty() || pathPrefix != null;
     }
 
     boolean needsHttp() {

@@ -370,6 +370,7 @@ class IdentityHeadersIT {
 
     private static TestGateway start(int port, ServiceSettings.Protocol protocol) {
         var gateway = TestGatewayOptions.withPooledBuffers()
+                .listener("routes: [{match: {path_prefix: /}, target: {cluster: eu-west, service: http}}]")
                 .director("d", port)
                 .service(new Cluster.Service(protocol, null, HEADERS))
                 .token("a", "key-a", Long.MAX_VALUE)

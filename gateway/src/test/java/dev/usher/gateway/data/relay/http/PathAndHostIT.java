@@ -28,7 +28,7 @@ class PathAndHostIT {
               {match: {path_prefix: /loki}, strip_prefix: true, target: {cluster: loki}},
               {match: {path_prefix: /bare/}, strip_prefix: true, target: {cluster: plain}},
               {match: {header: {x-plain: 'yes'}}, target: {cluster: plain}},
-              {target: {cluster: vm}}]""";
+              {match: {path_prefix: /}, target: {cluster: vm}}]""";
 
     @Test
     void twoTenantsAlternateOnOneHttp1Connection() throws IOException {
@@ -246,7 +246,8 @@ class PathAndHostIT {
 
     /// No header has the tenant, as a changed header ends an exchange too.
     private static TestGatewayOptions tenantOnlyInPath(int port, String tenant) {
-        return TestGatewayOptions.with().listener("target: {cluster: vm}").clusters("""
+        var routes = "routes: [{match: {path_prefix: /}, target: {cluster: vm}}]";
+        return TestGatewayOptions.with().listener(routes).clusters("""
                 [{name: vm, directors: ['http://127.0.0.1:%d/insert/{tenant}'], access: {tokens: {enabled: true,
                   list: [{name: a, digest: '%s', expires: unlimited, attributes: {tenant: '%s'}}]}}}]""".formatted(
                         port, TestGatewayOptions.digest("key-a"), tenant));

@@ -77,7 +77,8 @@ class StorePeersIT {
     private static void assertOnlyWritingPasses(int port, String prefix) {
         for (var method : List.of("GET ", "POST ")) {
             for (var path : List.of(QUERY, DELETE)) {
-                assertThat(send(port, method + prefix + path).code()).isEqualTo("no_route");
+                assertThat(send(port, method + prefix + path).code())
+                        .isEqualTo(method.equals("GET ") ? "no_route" : "not_ingest");
                 assertThat(send(port, method + prefix + "/api/v1/write/../../.." + path)
                                 .code())
                         .isEqualTo("bad_request");

@@ -238,7 +238,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     private boolean mayGoTo(AuthenticatedExchange other) {
-        return !isAmbiguousAt(other) && !other.routed().mayLeavePrefix(request.head());
+        return !isAmbiguousAt(other) && other.routed().mayTake(request.head());
     }
 
     public Duration responseTimeout() {

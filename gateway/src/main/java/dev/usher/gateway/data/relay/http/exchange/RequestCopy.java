@@ -32,7 +32,7 @@ public final class RequestCopy extends OwnRequest {
     /// its exchange. Must not be called while a request is being parsed.
     ///
     /// @param done called once when the copy has ended, now or later, unless the result is null
-    /// @return null if the request cannot be sent without its token, or could leave the path prefix
+    /// @return null if the request cannot be sent without its token, or the service may not take it
     public @Nullable HttpExchange send(
             AuthenticatedExchange to, ByteBuf body, RequestDispatcher dispatcher, Consumer<ExchangeSummary> done) {
         var loop = original.loop();
@@ -41,7 +41,7 @@ public final class RequestCopy extends OwnRequest {
             removedNames.add(tokenHeader);
         }
         loop.credential.find(head, tokenHeader);
-        if (to.routed().mayLeavePrefix(head) || !CredentialRemover.remove(head, loop.credential, removedNames)) {
+        if (!to.routed().mayTake(head) || !CredentialRemover.remove(head, loop.credential, removedNames)) {
             return null;
         }
         var started = create(head, dispatcher, done);

@@ -41,7 +41,8 @@ final class RouteChange {
             RequestAuthoriser authoriser) {
         var previous = Objects.requireNonNull(summary.authenticated);
         boolean sameSender = previous.routed().source().equals(summary.source);
-        return cause == RejectionCause.NO_ROUTE && sameSender && canFinish(request, summary, isStream)
+        boolean lostRoute = cause == RejectionCause.NO_ROUTE || cause == RejectionCause.NOT_INGEST;
+        return lostRoute && sameSender && canFinish(request, summary, isStream)
                 ? authoriser.authoriseWithoutRoute(previous)
                 : null;
     }

@@ -72,6 +72,11 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     503,
                     "The JWT of this stream is no longer valid; open it again with a new one."),
             problem(RejectionCause.NO_ROUTE, 404, "No route matches this host, path and method."),
+            problem(
+                    RejectionCause.NOT_INGEST,
+                    503,
+                    "The request belongs to no ingest protocol that passes here. To allow it, the gateway needs a route"
+                            + " with match: {path_prefix: PATH} (flag: --path-prefix PATH)."),
             problem(RejectionCause.HEADER_TIMEOUT, 408, "The request's head did not arrive in time."),
             problem(RejectionCause.BODY_TOO_LARGE, 413, "The request's body is larger than this listener allows."),
             problem(RejectionCause.EXPORT_MALFORMED, 400, "The export is not valid OTLP."),
@@ -144,10 +149,11 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
 
     /// Returns the explanation of `cause` for a client. It includes `loggedDetail` where that names the
     /// [RequestRule] that a request has broken, or what is wrong with an export or with a token's form or
-    /// times. Other details of the log are not for clients.
+    /// times, or why no route passes it. Other details of the log are not for clients.
     public static String detail(RejectionCause cause, @Nullable String loggedDetail) {
         return switch (cause) {
             case BAD_REQUEST,
+                    NO_ROUTE,
                     TOKEN_EXPIRED,
                     JWT_NOT_YET_VALID,
                     JWT_MALFORMED,
