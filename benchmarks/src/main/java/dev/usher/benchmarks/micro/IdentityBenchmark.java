@@ -70,7 +70,7 @@ public class IdentityBenchmark {
 
     private int forward(StageResult<AuthenticatedExchange> authenticated) {
         HttpHeadParser.parse(request, head, request.capacity());
-        if (TokenAuthenticationStage.checkHeaders(authenticated) instanceof StageResult.Passed(var exchange)) {
+        if (TokenAuthenticationStage.checkHeaders(authenticated, head) instanceof StageResult.Passed(var exchange)) {
             head.identity = identities.of(exchange, head);
         }
         return write();

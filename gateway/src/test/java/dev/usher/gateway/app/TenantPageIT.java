@@ -82,12 +82,11 @@ class TenantPageIT {
             var token = api.post("/api/v1/clusters/collectors/tokens", """
                     {"name": "shop", "expires": "unlimited", "attributes": {"tenant": "shop"}}""");
             assertThat(token.status()).as(token.body()).isEqualTo(201);
+            var question = "/api/v1/explain?source=127.0.0.1&listener=agents&method=POST&path=/v1/logs&token=shop";
             Eventually.holds(
                     "the Director is up",
                     EdgeGateway.LIMIT,
-                    () -> api.get("/api/v1/explain?source=127.0.0.1&listener=agents&method=POST&path=/v1/logs&token=shop")
-                            .body()
-                            .contains("collectors-127.0.0.1"));
+                    () -> api.get(question).body().contains("collectors-127.0.0.1"));
 
             assertThat(tenantOfAnExportByGrpc(token.body().replaceFirst("(?s).*\"(usher_\\w+)\".*", "$1"), grpc))
                     .isEqualTo("shop");
@@ -106,7 +105,7 @@ class TenantPageIT {
                     .contains("X-Scope-OrgID comes from a token");
             assertThat(received).isEmpty();
 
-            apply(example(page, "# network.yaml").replaceAll("10\\.0\\.0\\.\\d+", "127.0.0.1").replace("4318", httpPort));
+            apply(example(page, "# network.yaml").replace("10.0.0.11", "127.0.0.1").replace("4318", httpPort));
             var registered = api.post("/api/v1/devices", inPool.formatted("network"));
             assertThat(registered.status()).as(registered.body()).isEqualTo(201);
 

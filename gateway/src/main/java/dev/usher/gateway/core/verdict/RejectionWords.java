@@ -49,8 +49,7 @@ final class RejectionWords {
                 new TroubleWords(
                         Nature.UNAVAILABLE,
                         "senders to %s {lack|lacked} a tenant or another attribute",
-                        "Require tokens that have the attribute, or set a tenant in the service's headers.set."
-                                + " usher explain names the key to write.");
+                        "Add the token's attribute, or the key of the service, that usher explain names.");
             case JWT_TOO_LARGE ->
                 new TroubleWords(
                         Nature.FINAL, "JWTs at %s {are|were} too long", "Let the issuer put fewer claims into them.");

@@ -65,6 +65,7 @@ class ClosedFilesTest {
             {ingest: otlp_http, method: POST}    # enabled: true                      #
             {}                                   # enabled: false                     # is disabled
             {}                                   # services: {default: {path_prefix: '/{tenant}'}} # asks for no token
+            {} # services: {default: {headers: {set: {X-Org: {token_attribute: tenant}}}}} # asks for no token
             """)
     void aRouteThatServesNobody(String match, String cluster, @Nullable String words) throws IOException {
         assertWarns("address: ':1', routes: [{match: " + match + ", target: {cluster: main}}]", cluster, words);

@@ -85,7 +85,7 @@ class ClusterServiceSettingsTest {
     }
 
     @Test
-    void aPathThatAnOtlpListenerCannotFollowIsRefused() {
+    void aPathThatTheDevicesOfAnOtlpListenerCannotFollowIsRefused() {
         var file = """
                 version: 1
                 store:
@@ -96,6 +96,9 @@ class ClusterServiceSettingsTest {
         editors.declared =
                 DeclaredClustersAndListeners.of(GatewayConfiguration.parse("gateway.yaml", file, Path.of(""), _ -> null)
                         .value());
+
+        editors.devices.create(AUTHOR, """
+                {"name": "fw", "type": "firewall", "address": "10.0.0.1", "cluster": "eu-west"}""", false);
 
         assertThat(refused(update(new JsonObject().put("path_prefix", "/{tenant}"))))
                 .singleElement()

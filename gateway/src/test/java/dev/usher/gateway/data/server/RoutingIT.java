@@ -98,7 +98,7 @@ class RoutingIT {
         try (var b = StubDirector.answering("b");
                 var gateway = start(withToken(FALLBACK).service(service), ConnectionFaults.closedPort(), b.port())) {
             fail(gateway);
-            assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\n")).isEqualTo(403);
+            assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\n")).isEqualTo(503);
 
             var token = new Token(
                     new TokenName("agent"),

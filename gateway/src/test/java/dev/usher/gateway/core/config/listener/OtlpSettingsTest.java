@@ -29,8 +29,8 @@ class OtlpSettingsTest {
             udp, session: none, messages: {confirm_timeout: 5s}
             """)
     void whatGoesWithOtlpIsReadWithoutAWarning(String keys) {
-        var file =
-                FILE.formatted(keys, "copy_to: {cluster: b, service: logs}", OWN_TENANT + ", compression: gzip, path_prefix: /otlp");
+        var file = FILE.formatted(
+                keys, "copy_to: {cluster: b, service: logs}", OWN_TENANT + ", compression: gzip, path_prefix: /otlp");
 
         var read = GatewayConfiguration.parse("test.yaml", file, Path.of(""), _ -> null);
 

@@ -102,7 +102,8 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
-    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange, RoutableRequest request) {
+    public @Nullable AuthenticatedExchange authoriseAtFallback(
+            AuthenticatedExchange exchange, RoutableRequest request) {
         return null;
     }
 
