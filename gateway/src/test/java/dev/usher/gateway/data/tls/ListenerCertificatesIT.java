@@ -7,6 +7,8 @@ import dev.usher.gateway.core.config.listener.CipherSuite;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -24,6 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +260,31 @@ class ListenerCertificatesIT {
     }
 
     @Test
+    @Tag("soak")
+    void aChangeOfTheListenersTlsSettingsBringsNoOlderListEither() throws Exception {
+        TestCertificates.write(listFile, authority.revocationList(2, 0, agent));
+        var ports = new LocalPorts();
+        int port = ports.findFree();
+        var text = """
+                clusters: [{name: main, directors: ['127.0.0.1:%d']}]
+                listeners: [{name: agents, address: '127.0.0.1:%d', target: {cluster: main},
+                  tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: ca.crt, crl_file: ca.crl}}]
+                """.formatted(director.port(), port, server.certificate(), server.key());
+        try (var gateway = GatewayProcess.start(folder, ports, "{ready_delay: 0s}", text)) {
+            gateway.awaitReady();
+            TestCertificates.write(folder.resolve("older.crl"), authority.revocationList(1, 0));
+            var file = folder.resolve("gateway.yaml");
+            TestCertificates.write(file, Files.readString(file).replace("ca.crl", "older.crl"));
+
+            assertThat(gateway.runCommand("reload", file.toString())).isNotZero();
+            assertRefused(port, authority.serverContext(agent));
+            try (var client = RawClient.connectTls(port, authority.serverContext(other))) {
+                assertThat(client.get("/").status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
     void eachAuthorityKeepsItsNewestListWhileAnotherGetsANewOne() throws Exception {
         var second = new TestCertificates("second", authority, TestCertificates.NOT_AFTER);
         var ofSecond = second.issue(folder, "of-second");
@@ -335,8 +363,12 @@ class ListenerCertificatesIT {
     }
 
     private static void assertRefused(TestGateway gateway, SSLContext context) {
+        assertRefused(gateway.port(), context);
+    }
+
+    private static void assertRefused(int port, SSLContext context) {
         assertThatThrownBy(() -> {
-                    try (var client = RawClient.connectTls(gateway.port(), context)) {
+                    try (var client = RawClient.connectTls(port, context)) {
                         client.get("/");
                     }
                 })
