@@ -62,6 +62,17 @@
 {{- if has (toString . | trim | lower) (list "true" "yes" "on") }}true{{ end }}
 {{- end }}
 
+{{/* Takes the section restriction or tokens of a cluster, and returns a text if the gateway applies it. */}}
+{{- define "usher.isInForce" -}}
+{{- with . }}
+  {{- if kindIs "invalid" .enabled }}
+    {{- if or .sources .sources_file .list .issuers }}true{{ end }}
+  {{- else }}
+    {{- include "usher.isTrue" .enabled }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{/*
 Refuses a listener of a LoadBalancer or NodePort through which anybody could reach a cluster. The chart can tell that only
 without a store, where all clusters are in the file. Takes the configuration (config), the listener's name (listener), and the
@@ -74,8 +85,8 @@ Service's type with its path in the values (value).
   {{- if and (eq (toString .name) $.listener) (not $authenticates) }}
     {{- range $route := .routes | default (list (dict "target" .target)) }}
       {{- range $.config.clusters }}
-        {{- $needsToken := and (include "usher.isTrue" ((.access).tokens).enabled) (ne $token "not_required") }}
-        {{- $hasAllowList := or (include "usher.isTrue" ((.access).restriction).enabled) ($route.match).source }}
+        {{- $needsToken := and (include "usher.isInForce" (.access).tokens) (ne $token "not_required") }}
+        {{- $hasAllowList := or (include "usher.isInForce" (.access).restriction) ($route.match).source }}
         {{- if and (eq (toString .name) (toString ($route.target).cluster)) (not (or $needsToken $hasAllowList)) }}
           {{- $remedy := eq $token "not_required" | ternary "an allow-list in pool.allow" "tokens in pool.tokens, an allow-list in pool.allow" }}
           {{- fail (printf "%s, and the listener %s admits everybody to the cluster %v (expected: %s, or the type ClusterIP)" $.value $.listener .name $remedy) }}

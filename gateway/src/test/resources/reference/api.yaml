@@ -92,7 +92,6 @@ errors:
   session_unknown: The login session has ended. Log in again.
   shutting_down: The gateway is stopping, and opens no new event stream.
   doubtful_policy: A setting is legal, but probably does not do what was meant.
-  sources_without_effect: The allow-list has sources but is not enabled, so all addresses are allowed.
   stale: The object was changed since the ETag in `If-Match` was read. Read it again, and repeat the change.
   store_busy: The store is overloaded or does not answer in time.
   store_full: The disk of the store is full.

@@ -236,6 +236,9 @@ final class GatewayCommand extends BaseCommand {
         }
         SuccessorPriority.restore();
         var systemd = SystemdNotifier.fromEnvironment();
+        if (takeover) {
+            new ImpliedListsCheck(file, configuration).run();
+        }
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var firstPassword = new FirstPasswordOutput(
                 context().terminal(), AdminApiAuthenticationSetup.firstUserFolder(configuration));

@@ -324,6 +324,7 @@ class HelmChartWithoutStoreIT {
                 "pool: {tokens: [TOKEN]}",
                 "pool: {config: {access: {tokens: {enabled: 'yes', issuers: [{name: a}]}}}}",
                 "gateway: {config: {listeners: [{HTTP, token: required}]}}",
+                "pool: {config: {access: {restriction: {sources: [10.0.0.0/8]}}}}",
                 "gateway: {config: {listeners: [{SYSLOG}]}}, pool: {allow: [10.0.0.0/8]}"
             })
     void aLoadBalancerThatChecksItsSendersKeepsTheirAddresses(String values) throws IOException {

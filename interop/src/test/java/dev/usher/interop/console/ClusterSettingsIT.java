@@ -182,9 +182,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.click("Edit issuer prod");
         form.fill("Fixed attributes", "region=eu");
         form.confirm("Save");
-        form.assertShows("Access tokens are off");
-        form.click("Turn on…");
-        form.save(1);
+        form.assertShows("Every request needs a valid token");
 
         List.of("otel-agent, <b>", "region=eu, tenant from /kubernetes.io/namespace")
                 .forEach(form::assertShows);

@@ -205,6 +205,7 @@ public final class Section<R> {
 
     @Nullable
     R readKeys(Values values, @Nullable Object base) {
+        values.setBase(base);
         for (var key : keys) {
             values.put(key, values.noteIfMissing(key, readKey(key, values, base)));
         }

@@ -17,6 +17,7 @@ public final class Values {
     private final Map<Object, @Nullable Object> byKey = new HashMap<>();
     private final Map<String, Object> mergedBases = new HashMap<>();
     private @Nullable Values parent;
+    private @Nullable Object base;
     private boolean complete = true;
 
     Values(ConfigSection source, boolean checked, Object... context) {
@@ -66,6 +67,15 @@ public final class Values {
             }
         }
         return parent == null ? null : parent.findContext(type);
+    }
+
+    /// Returns the record over which this section is read; null if there is none.
+    public <R> @Nullable R base(Class<R> type) {
+        return type.cast(base);
+    }
+
+    void setBase(@Nullable Object record) {
+        base = record;
     }
 
     Values child(ConfigSection childSource) {

@@ -57,7 +57,7 @@ public final class TokenCommand extends BaseCommand.Group {
                     "Generates an access or API token: prints its value, once, and its entry for the configuration file.")
     static final class Generate extends OutputCommand {
         private static final String ACCESS_ENTRY = """
-                access.tokens.list of a cluster, for Agents; access.tokens.enabled must be true:
+                access.tokens.list of a cluster, for Agents:
                   - {name: %2$s, digest: "%3$s", expires: %4$s}
 
                 For a script that calls the management API, add --api EMAIL.

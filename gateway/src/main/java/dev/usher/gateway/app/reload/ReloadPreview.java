@@ -8,6 +8,7 @@ import dev.usher.gateway.control.issuer.IssuerFiles;
 import dev.usher.gateway.control.json.RecordEncoder;
 import dev.usher.gateway.control.lockout.LockoutPreviews;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.ImpliedSwitch;
 import dev.usher.gateway.core.net.IpRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,10 +36,19 @@ public record ReloadPreview(
     private static final int LINES_MAX = 200;
 
     /// Returns the preview of `file` as JSON, which has either `mistakes`, or `changes`, `warnings` and `lockout`.
-    /// Blocks.
+    /// Both have `implied_in_force`, the keys that are true in this gateway although its file lacks them. Blocks.
     public JsonObject of(Path file) {
+        var implied = current.impliedInForce().stream().map(ImpliedSwitch::key).toList();
+        return judge(file).put("implied_in_force", new JsonArray(implied));
+    }
+
+    private JsonObject judge(Path file) {
         try {
             var loaded = GatewayConfiguration.loadToRun(file, IssuerFiles::problems);
+            var emptied = loaded.value().emptiedLists(current);
+            if (!emptied.isEmpty()) {
+                return JsonObject.of("mistakes", lines(emptied, String::valueOf));
+            }
             var spelledOut = textOf(ownFile) + textOf(file);
             var differences = Difference.between(GatewayConfiguration.KEYS, current, loaded.value());
             return JsonObject.of(

@@ -69,8 +69,6 @@ public record RuleViolation(String pointer, Code code, String detail) {
         NOBODY_ADMITTED(Kind.RULE),
         /// A warning that the cluster requires tokens, which the Devices of a listener cannot send.
         DEVICES_REFUSED(Kind.RULE),
-        /// A warning that the allow-list has sources, which have no effect because the restriction is not enabled.
-        SOURCES_WITHOUT_EFFECT(Kind.RULE),
         /// A warning that the sidecars accept plaintext, so that others can read and write the roster.
         READABLE_ON_THE_WAY(Kind.RULE),
         /// A warning that a setting or a change is valid, but may have an effect that was not meant.

@@ -12,7 +12,6 @@ public record ClusterWarning(
 
     public enum Kind {
         NOBODY_ADMITTED,
-        SOURCES_WITHOUT_EFFECT,
         PLAINTEXT,
         DOUBTFUL
     }

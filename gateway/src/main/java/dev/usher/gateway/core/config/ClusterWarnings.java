@@ -73,13 +73,6 @@ public record ClusterWarnings(
                     null,
                     "denies every address that would be allowed: all clients are rejected"));
         }
-        if (access.restriction().ignoresSources()) {
-            warnings.add(new ClusterWarning(
-                    Kind.SOURCES_WITHOUT_EFFECT,
-                    "access.restriction.sources",
-                    null,
-                    "no effect while enabled is false: all addresses are allowed"));
-        }
         if (access.tokens().enabled() && lacksTokens) {
             warnings.add(ClusterWarning.doubtful(
                     "access.tokens.enabled",

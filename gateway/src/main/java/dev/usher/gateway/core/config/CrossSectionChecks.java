@@ -38,6 +38,14 @@ final class CrossSectionChecks {
         values.context(CrossSectionChecks.class).clusterSections.put(cluster.name(), values.source());
     }
 
+    /// Returns the switches that the file leaves out in `clusters`.
+    List<ImpliedSwitch> impliedSwitches(List<ClusterSettings> clusters) {
+        return clusters.stream()
+                .map(cluster -> ImpliedSwitch.in(Objects.requireNonNull(clusterSections.get(cluster.name())), cluster))
+                .flatMap(List::stream)
+                .toList();
+    }
+
     static void addListener(ListenerSettings listener, Values values) {
         values.context(CrossSectionChecks.class).tokenChecks.add(new ListenerTokenCheck(values.source(), listener));
     }
@@ -106,6 +114,13 @@ final class CrossSectionChecks {
         for (var cluster : clusters) {
             var section = Objects.requireNonNull(clusterSections.get(cluster.name()));
             warnings.of(cluster, ClusterWarnings.StoredTokens.NONE).forEach(warning -> add(warning, section));
+            for (var implied : ImpliedSwitch.in(section, cluster)) {
+                if (!implied.inForce()) {
+                    section.addWarningBelow(
+                            implied.keyInCluster(),
+                            "missing, and the list is empty, so it refuses nobody (expected: entries, true or false)");
+                }
+            }
             var issuers = cluster.access().tokens().issuers();
             for (int i = 0; i < issuers.size(); i++) {
                 var path = IssuerWarnings.pathOf(i);

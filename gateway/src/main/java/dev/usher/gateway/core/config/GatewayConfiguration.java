@@ -44,7 +44,8 @@ public record GatewayConfiguration(
         LogSettings log,
         @Nullable TracingSettings tracing,
         List<ListenerSettings> listeners,
-        List<ClusterSettings> clusters) {
+        List<ClusterSettings> clusters,
+        List<ImpliedSwitch> impliedSwitches) {
 
     private static final int VERSION = 1;
     private static final Duration DNS_WAIT = Duration.ofSeconds(5);
@@ -89,6 +90,9 @@ public record GatewayConfiguration(
                             .itemsNamedBy("name")
                             .doc("Addresses that accept traffic from Agents and Devices. At least one."),
                     CLUSTERS)
+            .derive(
+                    "impliedSwitches",
+                    root -> root.context(CrossSectionChecks.class).impliedSwitches(root.get(CLUSTERS)))
             .getter("version", _ -> VERSION)
             .checkKeys(root -> root.context(CrossSectionChecks.class).report(root, root.get(CLUSTERS)))
             .check((file, root) ->
@@ -97,6 +101,22 @@ public record GatewayConfiguration(
     public GatewayConfiguration {
         listeners = List.copyOf(listeners);
         clusters = List.copyOf(clusters);
+        impliedSwitches = List.copyOf(impliedSwitches);
+    }
+
+    /// Returns the switches that the file leaves out, and whose lists are in force.
+    public List<ImpliedSwitch> impliedInForce() {
+        return impliedSwitches.stream().filter(ImpliedSwitch::inForce).toList();
+    }
+
+    /// Returns a mistake for each list that `running` has in force, and that this configuration has emptied without
+    /// writing `enabled`. Removing the last token or source must not admit everybody.
+    public List<String> emptiedLists(GatewayConfiguration running) {
+        return impliedSwitches.stream()
+                .filter(each -> each.opens(running.clusters))
+                .map(each -> each.key() + ": missing, and the list has lost its last entry"
+                        + " (expected: true to refuse everybody, or false to admit everybody)")
+                .toList();
     }
 
     /// The address that serves only the metrics; null if there is none.
@@ -112,7 +132,8 @@ public record GatewayConfiguration(
             return access.equals(cluster.access()) ? cluster : cluster.withAccess(access);
         });
         return new GatewayConfiguration(
-                gateway, admin, metrics, control, store, log, tracing, listeners, changed.toList());
+                gateway, admin, metrics, control, store, log, tracing, listeners, changed.toList(),
+                impliedSwitches);
     }
 
     /// The clusters that a listener's routes lead to and that the file does not declare; they must be

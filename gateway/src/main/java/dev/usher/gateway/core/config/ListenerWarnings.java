@@ -54,7 +54,8 @@ record ListenerWarnings(ListenerSettings listener, ClusterSettings cluster, Cons
                     "token",
                     "required, but cluster " + cluster.name() + " has no token: every request is rejected");
         }
-        if (!alwaysRequired && !enabled && hasTokens) {
+        // Creating a stored token leaves its cluster's switch alone, as no sender can have that token yet.
+        if (!alwaysRequired && !enabled && hasTokens && cluster.access().tokens().isEmpty()) {
             warn(
                     TOKENS,
                     "token",

@@ -239,7 +239,7 @@ class MissingServiceIT {
                   - name: files
                     type: pool
                     directors: [{name: f, address: 127.0.0.1, services: {syslog: 2}}]
-                    access: {tokens: {list: [{name: office, expires: unlimited, digest: "sha256:%s"}]}}
+                    access: {tokens: {enabled: false, list: [{name: office, expires: unlimited, digest: "sha256:%s"}]}}
                 """.formatted("12".repeat(32)));
 
         assertThat(usher("validate " + file).err().lines())

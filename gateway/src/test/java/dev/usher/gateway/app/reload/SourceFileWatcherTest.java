@@ -74,7 +74,7 @@ class SourceFileWatcherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "# none\n", "10.1.0.0/16\n10.2.0\n"})
+    @ValueSource(strings = {"", "# none\n", "10.1.0.0/16\n10.2.0\n", "10.1.0.0/16 1;\n10.1.66.0/24 0;\n"})
     void aMissingEmptiedOrFaultyFileLeavesTheLastListButFailsAStart(String text) throws IOException {
         Files.writeString(allowed, text);
         Files.delete(denied);

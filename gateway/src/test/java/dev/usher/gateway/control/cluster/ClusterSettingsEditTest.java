@@ -80,7 +80,19 @@ class ClusterSettingsEditTest {
     void anEnabledRestrictionWithoutSourcesGivesAWarning() {
         assertThat(warnings(restrict("{\"enabled\": true, \"sources\": []}"))).containsExactly("nobody_admitted");
         assertThat(warnings(restrict("{\"enabled\": false, \"sources\": [\"10.0.0.0/8\"]}")))
-                .containsExactly("sources_without_effect");
+                .isEmpty();
+    }
+
+    @Test
+    void theFirstSourcesComeIntoForceAndOtherChangesKeepTheSwitch() {
+        restrict("{\"sources\": [\"10.0.0.0/8\"]}");
+        assertThat(editors.lastEntry().description()).startsWith("access.restriction.enabled: false → true");
+
+        assertThat(warnings(restrict("{\"sources\": []}"))).containsExactly("nobody_admitted");
+
+        restrict("{\"enabled\": false, \"sources\": [\"10.0.0.0/8\"]}");
+        restrict("{\"sources\": [\"10.0.0.0/8\", \"192.0.2.7\"]}");
+        assertThat(editors.lastEntry().description()).isEqualTo("access.restriction.sources: +192.0.2.7");
     }
 
     @ParameterizedTest

@@ -144,9 +144,8 @@ class SameWarningsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"tokens: {enabled: true}", "restriction: {enabled: true}", "restriction: {sources: ['::1']}"})
-    void accessForNobodyOrEverybodyGetsOne(String keys) {
+    @ValueSource(strings = {"tokens: {enabled: true}", "restriction: {enabled: true}"})
+    void accessForNobodyGetsOne(String keys) {
         assertThat(warnings(ROUTE, "access: {" + keys + "}")).hasSize(1);
     }
 

@@ -370,6 +370,7 @@ class ConfigurationReconcilerIT {
                 configuration.log(),
                 null,
                 configuration.listeners(),
+                List.of(),
                 List.of()));
 
         assertThat(served(DECLARED)).isNull();

@@ -322,11 +322,7 @@ class GatewayConfigurationTest {
                 "access: {tokens: {enabled: true, list: [{name: a, digest: '" + DIGEST + "', expires: unlimited}]}}\n");
 
         assertThat(warnings(withTokens)).isEmpty();
-        var notEnabled = withTokens.replace("enabled: true, list", "list");
-        assertThat(warnings(notEnabled))
-                .containsExactly("listeners[0].token: requests to cluster local need no token, although the cluster has"
-                        + " tokens: its access.tokens.enabled is false");
-        assertThat(warnings(notEnabled.replace("token: as_cluster", "token: required")))
+        assertThat(warnings(withTokens.replace("enabled: true, list", "enabled: false, list")))
                 .isEmpty();
         assertThat(warnings(withTokens.replace("token: as_cluster", "token: not_required")))
                 .containsExactly("listeners[0].token: not_required lets requests without a token use cluster local,"

@@ -42,6 +42,7 @@ class SourceTableRuleTest {
             ripencc|DE|ipv4|127.1.0.0|1024|20100712|allocated => line 1: 127.1.0.0 and 1024 in column 5
             10.1.0.64 64 => line 1: 10.1.0.64 and 64 in column 2
             127.1.0.0/16 1;~127.2.0.0/24 0; => line 2: column 2 has 0, and the opposite
+            10.1.0.0/16 1;~10.1.66.0/24 0; => line 2: column 2 has 0, and the opposite
             TRUE→10.0.0.1~FALSE→10.0.0.2 => line 2: column 1 has false, and the opposite
             10.1.66.0/24 hayır;~10.1.0.0/16 evet; => line 1: 10.1.66.0/24 overlaps 10.1.0.0/16
             """)

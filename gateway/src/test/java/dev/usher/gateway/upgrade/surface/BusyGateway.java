@@ -73,7 +73,7 @@ final class BusyGateway implements AutoCloseable {
               - {name: by-service, directors: ["127.0.0.1:%3$d"], balancing: {policy: consistent_hash, hash_on: resource}}
               - name: wide
                 discover: {dns: localhost, services: {http: %3$d}}
-                access: {tokens: {issuers: [{name: i, issuer: "http://127.0.0.1:%3$d", audience: a, subjects: [s]}]}}
+                access: {tokens: {enabled: false, issuers: [{name: i, issuer: "http://127.0.0.1:%3$d", audience: a, subjects: [s]}]}}
             """;
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();

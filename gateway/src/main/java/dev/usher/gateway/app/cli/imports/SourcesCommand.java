@@ -72,7 +72,7 @@ public final class SourcesCommand extends BaseCommand.Group {
 
         @Option(
                 names = {"-y", "--yes"},
-                description = "Does not ask before a shorter allow-list refuses a sender.")
+                description = "Does not ask before a new or shorter allow-list refuses a sender.")
         private boolean confirmed;
 
         /// Returns the sources that the list shall have after this command, perhaps with duplicates,
@@ -149,8 +149,11 @@ public final class SourcesCommand extends BaseCommand.Group {
                     ? before
                     : IpRange.distinct(after(before, given).toList());
             var texts = after.stream().map(IpRange::text).toList();
-            var access =
-                    deny ? JsonObject.of("deny", texts) : JsonObject.of("restriction", JsonObject.of("sources", texts));
+            boolean wasEnabled =
+                    current.getJsonObject("access").getJsonObject("restriction").getBoolean("enabled");
+            boolean enables = !deny && !wasEnabled && before.isEmpty() && !after.isEmpty();
+            var restriction = JsonObject.of("enabled", wasEnabled || enables, "sources", texts);
+            var access = deny ? JsonObject.of("deny", texts) : JsonObject.of("restriction", restriction);
             var body = JsonObject.of("access", access);
             var revision = current.getLong("revision");
             var removed = without(before, after);
@@ -159,13 +162,16 @@ public final class SourcesCommand extends BaseCommand.Group {
                     ? listName() + " is unchanged\n"
                     : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
             // A denial may be too urgent to wait for the preview.
-            if (!dryRun && !confirmed && !deny && !removed.isEmpty()) {
+            if (!dryRun && !confirmed && !deny && (enables || !removed.isEmpty())) {
                 confirm(line, apiClient().send("PATCH", path + DRY_RUN, body, revision));
             }
             var changed = apiClient().send("PATCH", path + (dryRun ? DRY_RUN : ""), body, revision);
             AdminApiClient.objects(changed, "warnings").stream()
                     .filter(warning -> warning.getString("pointer", "").startsWith("/access"))
                     .forEach(warning -> note("warning: " + warning.getString("detail")));
+            if (enables) {
+                note("note: the first sources set access.restriction.enabled, so the list refuses all other addresses");
+            }
             noteStillCovered(without(given, after), after, listName());
             if (!deny) {
                 noteStillCovered(without(after, before), listOf(current, true), "the deny list");

@@ -15,6 +15,7 @@ import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.net.TypedIpRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// One object in a manifest, which is a YAML file with the lists `directors`, `clusters`, `devices` and
@@ -82,6 +84,13 @@ public record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument
             throw new ConfigException(mistakes);
         }
         entries.forEach(ManifestEntry::cleanComparedValues);
+        var withTokens = entries.stream()
+                .filter(entry -> entry.kind == ResourceKind.TOKEN)
+                .map(entry -> entry.settings.getString("cluster"))
+                .collect(Collectors.toSet());
+        entries.stream()
+                .filter(entry -> entry.kind == ResourceKind.CLUSTER)
+                .forEach(cluster -> cluster.enableWrittenLists(withTokens.contains(cluster.name())));
         entries.sort(Comparator.comparing(ManifestEntry::kind));
         return entries;
     }
@@ -136,6 +145,33 @@ public record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument
                                     : source)
                             .toList()));
         }
+    }
+
+    /// Writes `enabled: true` for the sources, issuers and tokens that the manifest gives this cluster without that
+    /// key. The API would keep a stored `false`, and so the same manifest would protect only a new cluster.
+    private void enableWrittenLists(boolean hasTokens) {
+        if (hasItems("/access/restriction/sources")) {
+            enable("restriction");
+        }
+        if (hasTokens || hasItems("/access/tokens/issuers")) {
+            enable("tokens");
+        }
+    }
+
+    private boolean hasItems(String list) {
+        return JsonPointer.from(list).queryJson(settings) instanceof JsonArray items && !items.isEmpty();
+    }
+
+    private void enable(String section) {
+        var keys = settings;
+        for (var step : List.of("access", section)) {
+            if (!(Objects.requireNonNullElseGet(keys.getValue(step), JsonObject::new) instanceof JsonObject inner)) {
+                return; // The plan reports it, with its position.
+            }
+            keys.put(step, inner);
+            keys = inner;
+        }
+        keys.getMap().putIfAbsent("enabled", true);
     }
 
     private static String clean(String text, UnaryOperator<String> parser) {

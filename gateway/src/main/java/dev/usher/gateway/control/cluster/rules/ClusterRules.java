@@ -116,7 +116,6 @@ public final class ClusterRules {
         for (var warning : warnings.of(settings, tokens)) {
             var code = switch (warning.kind()) {
                 case NOBODY_ADMITTED -> Code.NOBODY_ADMITTED;
-                case SOURCES_WITHOUT_EFFECT -> Code.SOURCES_WITHOUT_EFFECT;
                 case PLAINTEXT -> Code.READABLE_ON_THE_WAY;
                 case DOUBTFUL -> Code.DOUBTFUL_POLICY;
             };

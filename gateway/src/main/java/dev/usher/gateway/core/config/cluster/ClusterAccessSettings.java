@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SourceFileReader;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -22,6 +23,9 @@ public record ClusterAccessSettings(
         @Nullable SourceFile denyFile,
         Tokens tokens) {
 
+    private static final String KEPT_IN_CHANGES =
+            " A request to the API that lacks this key keeps its value, unless it gives the list its first entries.";
+
     /// Restricts a cluster to some source addresses.
     ///
     /// @param sources the allowed addresses; with `enabled`, and neither these nor a file, every address is
@@ -31,17 +35,21 @@ public record ClusterAccessSettings(
             List<IpRange> sources,
             @Nullable SourceFile sourcesFile) {
 
-        /// The keys of the allow-list in the API, which cannot name a file.
-        public static final Section<Restriction> KEYS = Section.of(
-                        Restriction.class,
-                        Keys.bool("enabled", false)
-                                .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
-                                        + " clients are refused."),
-                        IpRangeListReader.key("sources").removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
-                .fixed("sourcesFile", null);
+        private static final Key<Boolean> ENABLED = Keys.bool("enabled")
+                .defaultNote("true if there are sources")
+                .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all clients are refused."
+                        + KEPT_IN_CHANGES);
+
+        private static final Key<List<IpRange>> SOURCES =
+                IpRangeListReader.key("sources").removable().doc("Allowed IP addresses, ranges, CIDR blocks.");
 
         private static final Key<SourceFile> FILE = SourceFileReader.key("sources_file", false)
                 .doc("A file with up to 200,000 further allowed sources. It is read again when it changes.");
+
+        /// The keys of the allow-list in the API, which cannot name a file.
+        public static final Section<Restriction> KEYS = Section.of(Restriction.class, ENABLED, SOURCES)
+                .derive("enabled", Restriction::isInForce)
+                .fixed("sourcesFile", null);
 
         private static final Section<Restriction> FILE_KEYS =
                 KEYS.with(FILE).derive("sourcesFile", values -> values.find(FILE));
@@ -58,8 +66,10 @@ public record ClusterAccessSettings(
             return enabled && sources.isEmpty() && sourcesFile == null;
         }
 
-        public boolean ignoresSources() {
-            return !enabled && (!sources.isEmpty() || sourcesFile != null);
+        private static boolean isInForce(Values values) {
+            var base = values.base(Restriction.class);
+            boolean hasEntries = ListSwitch.hasItems(values, SOURCES) || values.find(FILE) != null;
+            return ListSwitch.read(values, ENABLED, hasEntries && (base == null || base.sources.isEmpty()));
         }
     }
 
@@ -73,14 +83,15 @@ public record ClusterAccessSettings(
             List<IssuerSettings> issuers,
             Map<TokenDigest, TokenName> revoked) {
 
-        private static final Section<Tokens> KEYS = Section.of(
-                        Tokens.class,
-                        Keys.bool("enabled", false)
-                                .doc("Whether clients need an access token. A listener's `token` can override this."),
-                        Keys.list("list", AccessTokenSettings.KEYS)
-                                .doc("The tokens that the cluster accepts. `usher token new` generates a token with"
-                                        + " its entry."),
-                        IssuerSettings.IN_FILE)
+        private static final Key<Boolean> ENABLED = Keys.bool("enabled")
+                .defaultNote("true if there are tokens or issuers")
+                .doc("Whether clients need an access token. A listener's `token` can override this." + KEPT_IN_CHANGES);
+
+        private static final Key<List<AccessTokenSettings>> LIST = Keys.list("list", AccessTokenSettings.KEYS)
+                .doc("The tokens that the cluster accepts. `usher token new` generates a token with its entry.");
+
+        private static final Section<Tokens> KEYS = Section.of(Tokens.class, ENABLED, LIST, IssuerSettings.IN_FILE)
+                .derive("enabled", Tokens::isInForce)
                 .fixed("revoked", Map.of());
 
         public Tokens {
@@ -96,6 +107,14 @@ public record ClusterAccessSettings(
         /// Whether it has neither a token nor an issuer.
         public boolean isEmpty() {
             return list.isEmpty() && issuers.isEmpty();
+        }
+
+        private static boolean isInForce(Values values) {
+            var base = values.base(Tokens.class);
+            boolean hasEntries = ListSwitch.hasItems(values, LIST)
+                    || ListSwitch.hasItems(values, IssuerSettings.IN_FILE)
+                    || ListSwitch.hasItems(values, IssuerSettings.IN_API);
+            return ListSwitch.read(values, ENABLED, hasEntries && (base == null || base.isEmpty()));
         }
     }
 

@@ -47,6 +47,33 @@ class WholeChangesIT extends CommandFixture {
     }
 
     @Test
+    void theListsOfAManifestAreInForceUnlessItSaysOtherwise() {
+        var manifest = """
+                clusters: [{name: made, port: 19203, access: {restriction: {%1$s sources: [10.1.0.0/16]}, tokens: {%1$s}}}]
+                tokens: [{name: branch, cluster: made}]
+                """;
+        apply(manifest.formatted("enabled: false,"));
+        assertThat(run("describe cluster made").ok())
+                .containsPattern("restriction.enabled +false")
+                .containsPattern("tokens.enabled +false");
+
+        apply(manifest.formatted(""));
+
+        assertThat(run("describe cluster made").ok())
+                .containsPattern("restriction.enabled +true")
+                .containsPattern("tokens.enabled +true");
+    }
+
+    @Test
+    void theFirstSourceThatACommandAddsComesIntoForce() {
+        apply("clusters: [{name: made, port: 19203}]");
+
+        run("sources add made 10.1.0.0/16 --yes").ok();
+
+        assertThat(run("describe cluster made").ok()).containsPattern("restriction.enabled +true");
+    }
+
+    @Test
     void anExportTakesBackWhatWasAddedSinceWhileOmittedKeysStay() {
         apply("""
                 clusters: [{name: made, port: 19203}, {name: spare, directors: ['127.0.0.1:81']}]
