@@ -115,9 +115,13 @@ record InitDocuments(
                 .put("gateway", GatewayFlags.withoutNulls(gateway))
                 .put("store", store)
                 .put("admin", admin())
-                .put("metrics", store == null ? null : JsonObject.of("address", ":9464", "token_file", metricsTokenFile))
+                .put("metrics", store == null ? null : metrics())
                 .put("listeners", listeners())
                 .put("clusters", withPool ? List.of(pool(true)) : null));
+    }
+
+    private JsonObject metrics() {
+        return JsonObject.of("address", ":9464", "token_file", metricsTokenFile);
     }
 
     private JsonObject admin() {

@@ -19,7 +19,8 @@ record ScrapeToken(Path file) {
 
     /// Throws a problem with the status 401 unless the header `authorization` has the token. Blocks.
     void check(@Nullable String authorization) {
-        if (authorization == null || !authorization.regionMatches(true, 0, ApiCaller.BEARER, 0, ApiCaller.BEARER.length())) {
+        if (authorization == null
+                || !authorization.regionMatches(true, 0, ApiCaller.BEARER, 0, ApiCaller.BEARER.length())) {
             throw ApiCallerAuthenticator.unauthorized(
                     "token_missing",
                     "Send the token of metrics.token_file as \"Authorization: Bearer <token>\".",

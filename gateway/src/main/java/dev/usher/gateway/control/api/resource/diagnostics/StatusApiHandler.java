@@ -138,7 +138,8 @@ public record StatusApiHandler(
         var status = dependencies.gatewayInfo().configuration().get();
         return status.reloadProblem() == null || user.hasPermission(Permission.CLUSTER_READ)
                 ? status
-                : new ConfigurationLoadStatus(status.loadedEpochMillis(), "the details need the permission CLUSTER_READ");
+                : new ConfigurationLoadStatus(
+                        status.loadedEpochMillis(), "the details need the permission CLUSTER_READ");
     }
 
     /// Lists the certificate files with their expiry, the earliest first.
