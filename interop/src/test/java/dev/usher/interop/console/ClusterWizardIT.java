@@ -41,7 +41,8 @@ class ClusterWizardIT extends BrowserTestCase {
         keys.press("Enter");
         form.assertShows("Copied");
         var token = String.valueOf(form.page().evaluate("navigator.clipboard.readText()"));
-        form.assertShows("- target: {cluster_of: token, service: http}");
+        form.assertShows("- match: {ingest: [otlp_http, ");
+        form.assertShows("target: {cluster_of: token, service: http}");
         gateway().route("keys");
         form.assertShows("curl -i");
         form.assertAccessibleAndFitsAPhone();

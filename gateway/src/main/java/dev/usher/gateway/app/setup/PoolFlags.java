@@ -49,7 +49,8 @@ final class PoolFlags {
     @Option(
             names = "--otlp-grpc-port",
             paramLabel = "PORT",
-            description = "Sends OTLP by gRPC to this port of the Directors, and other requests to the port in --to.")
+            description = "Sends gRPC calls to this port of the Directors, and other requests to the port in --to."
+                    + " Default: 4317 if that port is 4318.")
     @Nullable
     Integer grpcPort;
 

@@ -186,6 +186,9 @@ function exporter(destination) {
     .join('\n');
 }
 
+/** The ingest protocols that can only send. */
+const SEND_ONLY = 'otlp_http, otlp_grpc, otel_arrow, remote_write, loki_push, splunk_hec, influx_write';
+
 /** @param {Cluster} cluster */
 function lineForTheFile({ name, access, health, directors }) {
   const services = Object.keys(directors[0]?.services ?? {});
@@ -195,9 +198,9 @@ function lineForTheFile({ name, access, health, directors }) {
     <p class="muted">
       No listener reaches ${name} yet. In each gateway's file, add this to the <code>routes</code> of a listener, before
       any route that would take its senders. This page notices it.
-      ${access.tokens.enabled ? 'The line also serves all later clusters.' : 'Give it a match if the listener has other senders.'}
+      ${access.tokens.enabled ? 'The route also serves all later clusters.' : 'Narrow its match if the listener has other senders.'}
     </p>
-    ${commandBlock(`- target: {${choice}, service: ${service}}`, 'Copy route')}
+    ${commandBlock(`- match: {ingest: [${SEND_ONLY}]}\n  target: {${choice}, service: ${service}}`, 'Copy route')}
   `;
 }
 

@@ -136,6 +136,33 @@ class PathAndHostIT {
     }
 
     @Test
+    void aQueryIsNotCopiedToAServiceWithASecret() throws IOException {
+        try (var main = StubDirector.answering("main");
+                var trial = StubDirector.answering("trial");
+                var gateway = TestGatewayOptions.with()
+                        .listener("target: {cluster: main, copy_to: {cluster: trial}}")
+                        .clusters("""
+                                [{name: main, directors: ['127.0.0.1:%d']},
+                                 {name: trial, directors: ['127.0.0.1:%d'],
+                                  services: {default: {headers: {set: {Authorization: Bearer own}}}}}]""".formatted(main.port(), trial.port()))
+                        .start();
+                var client = RawClient.connect(gateway.port())) {
+            for (var path : List.of("/api/v1/admin/tsdb/delete_series", "/api/v1/write")) {
+                client.send("POST " + path + " HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\nx");
+                assertThat(client.reply().status()).isEqualTo(200);
+            }
+            ConnectionFaults.await(
+                    "one copy is dropped and one is sent",
+                    () -> gateway.metrics().matches("(?s).*\"dropped\".* 1.0\n.*")
+                            && !trial.received().isEmpty());
+
+            assertThat(trial.received())
+                    .singleElement()
+                    .satisfies(got -> assertThat(got.line()).isEqualTo("POST /api/v1/write HTTP/1.1"));
+        }
+    }
+
+    @Test
     void retriesFallbacksAndCopiesStartFromTheSendersPath() throws IOException {
         try (var closing = StubDirector.scripted("closing", connection -> connection.request());
                 var first = StubDirector.answering("first");
