@@ -530,7 +530,7 @@ clusters:
     access:
       # By source address.
       restriction:
-        # If true without sources, all requests are rejected. Default: true if there are sources.
+        # If true without sources, all requests are rejected. If left out, it is true when there are sources.
         enabled: true
         # Allowed IP addresses, ranges, CIDR blocks. Default: [].
         sources: [10.0.0.0/8, 192.0.2.10-192.0.2.20, 203.0.113.7, "2001:db8::/32"]
@@ -542,7 +542,7 @@ clusters:
       # deny_file: blocked.txt
       # By access token.
       tokens:
-        # Default: true if there are tokens or issuers.
+        # Whether requests need a token. If left out, it is true when there are tokens or issuers.
         enabled: true
         # Issuers whose JWTs count as tokens; see docs/traffic/access.md. Default: none.
         issuers:

@@ -74,6 +74,7 @@ public final class CommandTour extends CommandFixture {
             create pool spare --directors 127.0.0.1:81
             pool add spare 127.0.0.1:82
             pool remove spare 127.0.0.1:81
+            sources add spare --deny 10.0.0.0/8
             sources set spare 10.0.0.0/8
             sources add spare --deny 10.1.2.3
             sources remove spare --deny 10.1.2.3
