@@ -14,7 +14,7 @@ public interface UnreadCopies {
     ///
     /// @param step the current step of the ledger entry's clock
     /// @param templates supplies the flow templates that a Director needs to read these datagrams
-    default void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {}
+    default void add(long step, long nowNanos, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {}
 
     /// Drops the copies that were added before `step`, because the Director is taken to have read them.
     default void forgetBefore(long step) {}

@@ -214,7 +214,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         for (int rest = count; rest > 0; ) {
             int batch = queue.firstBatch(rest);
             again += queue.firstSource().sentBefore() ? batch : 0;
-            entry.copies.add(entry.step(), queue, batch, neededTemplates);
+            entry.copies.add(entry.step(), waitingSinceNanos, queue, batch, neededTemplates);
             removeFirst(batch);
             rest -= batch;
         }

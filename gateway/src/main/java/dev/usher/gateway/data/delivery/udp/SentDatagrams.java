@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.delivery.udp;
 
-import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DatagramQueue;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /// Keeps copies of the datagrams that one socket has relayed for as long as their Director may not have read them, as
@@ -32,6 +32,9 @@ final class SentDatagrams {
     /// that the search for the oldest copies is rare.
     private static final int FORGET_SHARE = 1024;
 
+    /// How many bytes the copies of one Director may grow by before they are held against the limits again.
+    private static final int UNCOUNTED_BYTES_MAX = 8 << 10;
+
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory() / 16;
     private static final SentDatagramBudget HEAP = new SentDatagramBudget();
 
@@ -39,7 +42,7 @@ final class SentDatagrams {
     private final SentDatagramBudget.Share heap = HEAP.new Share();
     private final SentDatagramBudget.Share ofSpool;
     private final Spool spool;
-    private final SteadyClock clock;
+    private final Ticker ticker;
     private final long bytesMax;
     private long bytes;
     /// How many bytes all sockets of the listener together may keep, by the size that the spool had at the last
@@ -49,7 +52,7 @@ final class SentDatagrams {
     SentDatagrams(Spool spool, SentDatagramBudget ofListener, int queueBytes, Ticker ticker) {
         this.ofSpool = ofListener.new Share();
         this.spool = spool;
-        this.clock = new SteadyClock(ticker);
+        this.ticker = ticker;
         this.bytesMax = (long) QUEUES * queueBytes;
     }
 
@@ -71,15 +74,18 @@ final class SentDatagrams {
         }
 
         @Override
-        public void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
-            log.add(queue.copyFirst(count, clock.millis()), templates.get(), step);
-            spoolRoomBytes = queues.of(directors).sizeBytes() / SPOOL_SHARE;
-            recount();
-            trim();
+        public void add(
+                long step, long nowNanos, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
+            log.add(queue, count, templates.get(), step, nowNanos);
+            if (countedBytes == 0 || log.bytes() - countedBytes >= UNCOUNTED_BYTES_MAX) {
+                spoolRoomBytes = queues.of(directors).sizeBytes() / SPOOL_SHARE;
+                trim();
+            }
         }
 
         @Override
         public void trim() {
+            recount();
             long limit = Math.min(bytesMax, Math.min(ofSpool.limit(spoolRoomBytes), heap.limit(HEAP_BYTES)));
             while (bytes > limit) {
                 Collections.min(filled, Comparator.comparingLong(OfDirector::stepsLeft))
@@ -92,6 +98,7 @@ final class SentDatagrams {
         }
 
         private void forgetOldest(long wantedBytes) {
+            recount();
             long stamp = log.firstStamp();
             while (!log.isEmpty() && log.firstStamp() == stamp && countedBytes - log.bytes() <= wantedBytes) {
                 log.forgetFirst();
@@ -111,11 +118,14 @@ final class SentDatagrams {
         @Override
         public long sendAgain() {
             var queue = queues.of(directors);
+            long nowNanos = ticker.nanos();
+            long nowMillis = ticker.epochMillis();
+            LongUnaryOperator toEpochMillis = nanos -> nowMillis - Math.ceilDiv(nowNanos - nanos, 1_000_000);
             long spooled = 0;
             while (!log.isEmpty() && !queue.isFull()) {
-                spooled += log.removeFirst((batch, templates) -> {
+                spooled += log.removeFirst(toEpochMillis, (batch, templates) -> {
                     accounting.onRecalled(batch.messages());
-                    queue.append(batch.arrivedAt(clock.toEpochMillis(batch.arrivalMillis())), templates, () -> {});
+                    queue.append(batch, templates, () -> {});
                 });
             }
             forgetBefore(Long.MAX_VALUE);
