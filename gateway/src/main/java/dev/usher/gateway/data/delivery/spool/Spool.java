@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -27,6 +28,7 @@ public final class Spool {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration SOCKETS_POLL = Duration.ofMillis(2);
     private static final int SOCKETS_POLLS_MAX = 5000;
+    private static final Set<String> FILES_WHEN_UNUSED = Set.of(SpoolLocks.FILE_NAME, SpoolOwner.FILE_NAME);
 
     public final SpoolFolder folder;
     public final ConnectionOrder connections = new ConnectionOrder();
@@ -76,9 +78,26 @@ public final class Spool {
     public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, Ticker ticker, RandomGenerator random) {
         this(folder, environment(SpoolStorage.FILES, folder, gateway, ticker, random), sizeBytes);
         disk.thread.every(PERIOD, () -> {
-            check();
-            pollRequests();
+            if (isUnused()) {
+                disk.seconds++;
+                disk.measure();
+            } else {
+                check();
+                pollRequests();
+            }
         });
+    }
+
+    /// Whether no process has written a message to this spool, and nobody has asked anything of it or deleted its
+    /// files. Most spools stay so for the whole life of their gateway, and then need only this one look a second.
+    private boolean isUnused() {
+        var names = folder.path().toFile().list();
+        return names != null
+                && Set.of(names).equals(FILES_WHEN_UNUSED)
+                && disk.locks.isOpen()
+                && disk.writeFault == null
+                && disk.otherFault == null
+                && disk.space.occupiedBytes() + disk.space.pendingBytes() == 0;
     }
 
     /// Opens the spool without periodic work. Until [#startChecks], it checks its folder again and syncs only in

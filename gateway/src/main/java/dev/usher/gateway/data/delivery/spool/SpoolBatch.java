@@ -53,10 +53,6 @@ public record SpoolBatch(
         return sentBefore || export != null && export.refused;
     }
 
-    public SpoolBatch arrivedAt(long epochMillis) {
-        return new SpoolBatch(origin, kind, epochMillis, sentBefore, messages, payload, export);
-    }
-
     /// Returns a batch with a copy of only the last message, which stays valid after this batch's payload is
     /// released.
     SpoolBatch lastMessage() {

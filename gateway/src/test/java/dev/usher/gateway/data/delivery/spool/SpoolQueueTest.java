@@ -196,7 +196,8 @@ class SpoolQueueTest {
     @Test
     void aSegmentThatEndsBeforeItBeginsSaysNothingAboutThePace() {
         var batch = new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 0, false, 1, ByteBuffer.wrap(new byte[] {'\n'}));
-        queue().append(batch.arrivedAt(3_600_000), List.of(), () -> {});
+        var later = new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 3_600_000, false, 1, batch.payload());
+        queue().append(later, List.of(), () -> {});
         queue().append(batch, List.of(), () -> {});
         mount.close();
 
