@@ -75,7 +75,8 @@ record ImpliedListsCheck(Path file, GatewayConfiguration configuration) {
                 .map(each -> "/clusters/" + names.indexOf(each.cluster()) + "/access/" + each.section())
                 .toList();
         // The data folder is one that both processes see, and in which they may write.
-        try (var root = new TemporaryFolder(Files.createTempDirectory(gateway.socket().getParent(), "preview-"))) {
+        try (var root =
+                new TemporaryFolder(Files.createTempDirectory(gateway.socket().getParent(), "preview-"))) {
             var copy = mirror(root.path(), text);
             Files.writeString(copy, YamlInsertion.insert(text, sections, LIST_KEYS, "enabled: " + enabled));
             return gateway.preview(copy);
@@ -83,8 +84,8 @@ record ImpliedListsCheck(Path file, GatewayConfiguration configuration) {
     }
 
     /// Repeats the folders of the file's path below `root`, with links to those of their entries that `text` names, and
-    /// returns the path for the copy. Its relative paths then lead to the same files as those of the original, whose
-    /// own folder may be read-only.
+    /// returns the path for the copy. Its relative paths then lead to the same files as those of the original,
+    /// whose own folder may be read-only.
     private Path mirror(Path root, String text) throws IOException {
         var path = file.toAbsolutePath().normalize();
         var original = Objects.requireNonNull(path.getRoot());

@@ -51,7 +51,13 @@ class FirstListIT {
         var configuration = GatewayConfiguration.loadToRun(file).value();
         var sockets = StartupSockets.obtain(configuration, false, SystemdNotifier.fromEnvironment());
         var options = new Gateway.StartOptions(
-                new ConfigurationFileWatcher(file), configuration, sockets, (_, _) -> {}, () -> {}, true, new SpoolOwner("usher", configuration.gateway().dataDir(), file));
+                new ConfigurationFileWatcher(file),
+                configuration,
+                sockets,
+                (_, _) -> {},
+                () -> {},
+                true,
+                new SpoolOwner("usher", configuration.gateway().dataDir(), file));
         return Gateway.start(options, Ticker.system());
     }
 

@@ -58,9 +58,8 @@ class OneLineStartIT {
         var ports = new LocalPorts();
         var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.findFree());
         var director = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.findFree());
-        var line =
-                "gateway --protocol udp --admin 127.0.0.1:0 --listen 127.0.0.1:%d --to 127.0.0.1:%d --spool %s"
-                        .formatted(listener.getPort(), director.getPort(), temporary.resolve("kept"));
+        var line = "gateway --protocol udp --admin 127.0.0.1:0 --listen 127.0.0.1:%d --to 127.0.0.1:%d --spool %s"
+                .formatted(listener.getPort(), director.getPort(), temporary.resolve("kept"));
         var first = await(usher(OWNER, line), " started;");
         await(first, " is up: ");
         assertThat(first.output()).contains("usher status", "usher console").doesNotContainIgnoringCase("warn");

@@ -101,16 +101,23 @@ class TenantPageIT {
                     .contains("messages wait in the spool");
             var inPool = """
                     {"name": "fw", "type": "firewall", "address": "127.0.0.1", "cluster": "%s"}""";
-            assertThat(api.post("/api/v1/devices", inPool.formatted("collectors")).body())
+            assertThat(api.post("/api/v1/devices", inPool.formatted("collectors"))
+                            .body())
                     .contains("X-Scope-OrgID comes from a token");
             assertThat(received).isEmpty();
 
-            apply(example(page, "# network.yaml").replace("10.0.0.11", "127.0.0.1").replace("4318", httpPort));
+            apply(example(page, "# network.yaml")
+                    .replace("10.0.0.11", "127.0.0.1")
+                    .replace("4318", httpPort));
             var registered = api.post("/api/v1/devices", inPool.formatted("network"));
             assertThat(registered.status()).as(registered.body()).isEqualTo(201);
 
             Eventually.holds("the message follows its Device", EdgeGateway.LIMIT, () -> !received.isEmpty());
-            assertThat(received).singleElement().asString().startsWith("[network] ").contains("early message");
+            assertThat(received)
+                    .singleElement()
+                    .asString()
+                    .startsWith("[network] ")
+                    .contains("early message");
         } finally {
             http.stop(0);
         }

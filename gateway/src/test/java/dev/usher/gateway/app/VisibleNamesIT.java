@@ -126,9 +126,10 @@ class VisibleNamesIT {
     void explainNamesTokensOnlyToThoseWhoMayReadClusters() throws Exception {
         get(listener, "/v1/logs", "expired", "127.0.0.1");
         get(listener, "/v1/logs", "valid", "127.0.0.1");
-        Eventually.holds("both requests are explained", LIMIT, () -> api("/explain", "viewer")
-                .body()
-                .matches("(?s).*request_id.*request_id.*"));
+        Eventually.holds(
+                "both requests are explained",
+                LIMIT,
+                () -> api("/explain", "viewer").body().matches("(?s).*request_id.*request_id.*"));
         assertThat(api("/explain", "viewer").body()).contains("\"acme\"");
 
         assertThat(api("/explain", "devices").body()).contains("token_expired").doesNotContain("acme");
@@ -141,7 +142,10 @@ class VisibleNamesIT {
     void theMistakesOfAReloadAreQuotedOnlyToThoseWhoMayReadClusters() throws Exception {
         Files.writeString(file, Files.readString(file).replace("name: acme-old", "name: acme old"));
         gateway.reload();
-        Eventually.holds("the reload has failed", LIMIT, () -> api("/status", "viewer").body().contains("acme"));
+        Eventually.holds(
+                "the reload has failed",
+                LIMIT,
+                () -> api("/status", "viewer").body().contains("acme"));
 
         assertThat(api("/status", "devices").body()).contains("CLUSTER_READ").doesNotContain("acme");
     }

@@ -204,7 +204,8 @@ class HelmChartWithoutStoreIT {
         var monitor = chart.manifest("ServiceMonitor", "usher");
         var secret = (String) at(monitor, credentials + "name");
         var key = (String) at(monitor, credentials + "key");
-        assertThat((String) at(chart.manifest("Secret", secret), "/data/" + key)).hasSize(44);
+        assertThat((String) at(chart.manifest("Secret", secret), "/data/" + key))
+                .hasSize(44);
         assertThat(at(chart.manifest("Deployment", "usher"), POD + "/volumes/0/projected/sources/1/secret/name"))
                 .isEqualTo(secret);
         assertThat(at(file(chart), "/metrics/token_file")).isEqualTo(key);
@@ -256,7 +257,8 @@ class HelmChartWithoutStoreIT {
     void onlyAListenerThatSpoolsGetsASizeAndAVolume(String listener, String spool) throws IOException {
         var chart = render("gateway: {config: {listeners: [{name: a, address: ':5514', " + listener + "}]}}");
 
-        assertThat(String.valueOf(((JsonObject) at(file(chart), "/listeners/0")).getMap().get("spool")))
+        assertThat(String.valueOf(
+                        ((JsonObject) at(file(chart), "/listeners/0")).getMap().get("spool")))
                 .isEqualTo(spool);
         assertThat(chart.kindsAndNames()).contains(spool.contains("size") ? "StatefulSet/usher" : "Deployment/usher");
     }

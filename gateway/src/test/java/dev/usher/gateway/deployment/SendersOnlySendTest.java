@@ -95,11 +95,7 @@ class SendersOnlySendTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                SECRET,
-                TENANT,
-                "{headers: {set: {X-Scope-OrgID: plant7}}}",
-                "{path_prefix: '/insert/{tenant}'}"
+            strings = {SECRET, TENANT, "{headers: {set: {X-Scope-OrgID: plant7}}}", "{path_prefix: '/insert/{tenant}'}"
             })
     void aSecretOrTenantGoesOnlyWithIngestUnlessTheRouteNamesItsPaths(String service) {
         // The path of a gRPC call cannot carry a tenant.
@@ -179,14 +175,16 @@ class SendersOnlySendTest {
     private List<String> httpListenersOf(String source) throws IOException {
         Object document = new Load(LoadSettings.builder().build()).loadFromString(textOf(source));
         var listeners = (List<?>) (document instanceof Map<?, ?> file ? file.get("listeners") : document);
-        return new JsonArray(listeners).stream()
-                .map(JsonObject.class::cast)
-                .filter(listener -> listener.getString("protocol", "http").equals("http"))
-                .map(listener -> listener.containsKey("routes")
-                        ? JsonObject.of("routes", listener.getValue("routes"))
-                        : JsonObject.of("target", listener.getValue("target")))
-                .map(routes -> routes.encode().replaceAll("\"cluster\":\"[^\"]+\"", "\"cluster\":\"main\""))
-                .toList();
+        return new JsonArray(listeners)
+                .stream()
+                        .map(JsonObject.class::cast)
+                        .filter(listener ->
+                                listener.getString("protocol", "http").equals("http"))
+                        .map(listener -> listener.containsKey("routes")
+                                ? JsonObject.of("routes", listener.getValue("routes"))
+                                : JsonObject.of("target", listener.getValue("target")))
+                        .map(routes -> routes.encode().replaceAll("\"cluster\":\"[^\"]+\"", "\"cluster\":\"main\""))
+                        .toList();
     }
 
     private String textOf(String source) throws IOException {

@@ -148,7 +148,8 @@ public final class Keys {
             if (!values.has(key) || values.source().hasSection(key)) {
                 return nested(section, values, key);
             }
-            var expected = "keys and values, such as " + section.keys().getFirst().name() + "; or on or off";
+            var expected =
+                    "keys and values, such as " + section.keys().getFirst().name() + "; or on or off";
             var on = values.source().optional(key, expected, ScalarParser::parseBoolean);
             return Boolean.TRUE.equals(on) ? section.defaults() : null;
         };

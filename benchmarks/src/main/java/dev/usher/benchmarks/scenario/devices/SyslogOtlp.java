@@ -112,7 +112,8 @@ public final class SyslogOtlp {
         var warmUps = Math.ceilDiv(length.warmUpSeconds(), length.windowSeconds());
         var rounds = new ArrayList<Round>();
         try (var temporary = TemporaryDirectory.create("syslog-otlp");
-                var gateway = OtlpGateway.start(options.home(), temporary.folder(), sink, row.memory, row.spool ? "" : "off")) {
+                var gateway = OtlpGateway.start(
+                        options.home(), temporary.folder(), sink, row.memory, row.spool ? "" : "off")) {
             while (rounds.size() < warmUps + length.rounds()) {
                 rounds.add(round(row, gateway.process(), gateway.port(), Duration.ofSeconds(length.windowSeconds())));
             }

@@ -46,7 +46,9 @@ final class PairedOtlpTraffic implements PairedTraffic {
     @Override
     public Gateway start(Path home, Path folder, Build build) throws IOException, InterruptedException {
         return new Loaded(
-                OtlpGateway.start(home, folder, directors, "-XX:MaxRAM=1g", spool ? "spool" : ""), new StreamLoad(false), outstanding);
+                OtlpGateway.start(home, folder, directors, "-XX:MaxRAM=1g", spool ? "spool" : ""),
+                new StreamLoad(false),
+                outstanding);
     }
 
     @Override

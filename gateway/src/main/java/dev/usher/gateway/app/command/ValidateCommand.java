@@ -102,7 +102,8 @@ public final class ValidateCommand extends BaseCommand {
     private void noteScrapesOfAdminAddress(GatewayConfiguration configuration) {
         var admin = configuration.admin();
         var metrics = configuration.metrics();
-        boolean reachable = !admin.address().isLoopback() || !admin.trustedProxies().isEmpty();
+        boolean reachable =
+                !admin.address().isLoopback() || !admin.trustedProxies().isEmpty();
         if (reachable && (metrics == null || metrics.tokenFile() == null)) {
             err().println("note: to scrape /metrics at admin.address, another machine needs an entry of"
                     + " admin.api_tokens with the role viewer; or set metrics.address and metrics.token_file");

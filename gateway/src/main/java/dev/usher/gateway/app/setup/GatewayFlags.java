@@ -166,9 +166,8 @@ public final class GatewayFlags {
         chooseGrpcPort();
         boolean namesSpool = spool.hasPlace() || spool.hasSize();
         if (namesSpool && !isUdp() && protocol != ListenerKind.SYSLOG) {
-            throw new IllegalArgumentException(
-                    "--protocol: %s (expected: syslog, udp or flow with %s)"
-                            .formatted(service(), spool.hasPlace() ? "--spool" : "--spool-size"));
+            throw new IllegalArgumentException("--protocol: %s (expected: syslog, udp or flow with %s)"
+                    .formatted(service(), spool.hasPlace() ? "--spool" : "--spool-size"));
         }
         Function<Path, String> absolute = path -> path.toAbsolutePath().toString();
         var listener = listener();

@@ -105,7 +105,8 @@ record InitSummary(
         if (database != null) {
             notes.addAll(database.notesOnImpliedChecks());
             if (database.servers().stream()
-                    .anyMatch(server -> !server.isLocal() && !database.sslMode(server).startsWith("verify-"))) {
+                    .anyMatch(server ->
+                            !server.isLocal() && !database.sslMode(server).startsWith("verify-"))) {
                 notes.add("gateways do not verify the database's identity unless store.url has sslmode=verify-full");
             }
         }

@@ -42,8 +42,8 @@ final class RouteFlags {
 
     /// Lets the protocols pass that can only send, unless `--ingest` names others.
     ///
-    /// @param splitsExports whether the pool splits OTLP exports. It cannot split OTel Arrow, whose exporters turn to
-    ///     OTLP if they have no route.
+    /// @param splitsExports whether the pool splits OTLP exports. It cannot split OTel Arrow, whose exporters turn
+    ///     to OTLP if they have no route.
     void defaultToSendOnly(boolean splitsExports) {
         if (ingest == null) {
             ingest = IngestProtocol.SEND_ONLY.stream()

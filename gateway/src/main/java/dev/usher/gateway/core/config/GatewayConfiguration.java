@@ -132,8 +132,7 @@ public record GatewayConfiguration(
             return access.equals(cluster.access()) ? cluster : cluster.withAccess(access);
         });
         return new GatewayConfiguration(
-                gateway, admin, metrics, control, store, log, tracing, listeners, changed.toList(),
-                impliedSwitches);
+                gateway, admin, metrics, control, store, log, tracing, listeners, changed.toList(), impliedSwitches);
     }
 
     /// The clusters that a listener's routes lead to and that the file does not declare; they must be

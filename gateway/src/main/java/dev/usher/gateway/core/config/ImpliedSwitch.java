@@ -20,10 +20,12 @@ public record ImpliedSwitch(ClusterName cluster, String section, boolean inForce
     static List<ImpliedSwitch> in(ConfigSection source, ClusterSettings cluster) {
         var found = new ArrayList<ImpliedSwitch>();
         if (source.hasSection("access")) {
-            source.revisit("access", access -> Stream.of(RESTRICTION, "tokens")
-                    .filter(section -> access.containsKey(section) && !hasSwitch(access, section))
-                    .forEach(section ->
-                            found.add(new ImpliedSwitch(cluster.name(), section, isEnabled(cluster, section)))));
+            source.revisit(
+                    "access",
+                    access -> Stream.of(RESTRICTION, "tokens")
+                            .filter(section -> access.containsKey(section) && !hasSwitch(access, section))
+                            .forEach(section -> found.add(
+                                    new ImpliedSwitch(cluster.name(), section, isEnabled(cluster, section)))));
         }
         return found;
     }

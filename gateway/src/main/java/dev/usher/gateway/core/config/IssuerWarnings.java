@@ -55,9 +55,10 @@ record IssuerWarnings(ClusterSettings cluster, BiConsumer<String, String> warnin
         if (listeners.stream().flatMap(this::routesWithTokens).findAny().isPresent()) {
             return;
         }
-        if (cluster.access().tokens().enabled() && listeners.stream()
-                .flatMap(listener -> RoutingRule.servicesOf(listener.routes()).stream())
-                .anyMatch(target -> target.cluster().equals(cluster.name()))) {
+        if (cluster.access().tokens().enabled()
+                && listeners.stream()
+                        .flatMap(listener -> RoutingRule.servicesOf(listener.routes()).stream())
+                        .anyMatch(target -> target.cluster().equals(cluster.name()))) {
             warning.accept("access.tokens.issuers", "never used, as no route asks for the tokens of this cluster");
         }
     }

@@ -55,7 +55,10 @@ record ListenerWarnings(ListenerSettings listener, ClusterSettings cluster, Cons
                     "required, but cluster " + cluster.name() + " has no token: every request is rejected");
         }
         // Creating a stored token leaves its cluster's switch alone, as no sender can have that token yet.
-        if (!alwaysRequired && !enabled && hasTokens && cluster.access().tokens().isEmpty()) {
+        if (!alwaysRequired
+                && !enabled
+                && hasTokens
+                && cluster.access().tokens().isEmpty()) {
             warn(
                     TOKENS,
                     "token",

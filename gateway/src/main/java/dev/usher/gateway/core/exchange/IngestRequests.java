@@ -37,8 +37,8 @@ public final class IngestRequests {
     }
 
     /// Returns the cause for a request that is refused only because it belongs to no ingest protocol that may pass.
-    /// A POST or PUT may carry data for an unknown path, which its sender must keep. A gRPC call needs UNIMPLEMENTED,
-    /// so that its exporter turns to another protocol.
+    /// A POST or PUT may carry data for an unknown path, which its sender must keep. A gRPC call needs
+    /// UNIMPLEMENTED, so that its exporter turns to another protocol.
     public static RejectionCause refusalOf(RoutableRequest request) {
         return !request.isGrpc() && (request.methodIs("POST") || request.methodIs("PUT"))
                 ? RejectionCause.NOT_INGEST

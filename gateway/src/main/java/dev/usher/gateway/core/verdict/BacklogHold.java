@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param code the finding's code; null if it has none
 /// @param sender a Device whose messages wait; null if none is known
-record BacklogHold(
-        @Nullable String code, @Nullable IpAddress sender, String cause, String nextStep) {
+record BacklogHold(@Nullable String code, @Nullable IpAddress sender, String cause, String nextStep) {
     private static final String SERVICE_MISSING = "service_missing";
 
     /// Returns what holds the messages of `pair`, or null if they only wait for their Directors. It is always null
@@ -23,7 +22,9 @@ record BacklogHold(
         var blocked = pair.pair().blocked();
         var cluster = pair.pair().cluster();
         var sender = pair.affected().delayed();
-        if (blocked != null && !(blocked instanceof BlockedReplay.NoDirector down && down.cluster().equals(cluster))) {
+        if (blocked != null
+                && !(blocked instanceof BlockedReplay.NoDirector down
+                        && down.cluster().equals(cluster))) {
             return ofBlocked(blocked, pair);
         }
         if (cluster != null && pair.pair().disabled()) {

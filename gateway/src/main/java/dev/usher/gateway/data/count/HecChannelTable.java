@@ -22,7 +22,8 @@ final class HecChannelTable {
     boolean recordAt(long channel, DirectorName director) {
         var table = table();
         long tag = channel >>> Integer.SIZE | 1;
-        long entry = tag << Integer.SIZE | Integer.toUnsignedLong(director.value().hashCode());
+        long entry =
+                tag << Integer.SIZE | Integer.toUnsignedLong(director.value().hashCode());
         int first = (int) channel & (ENTRIES - PLACES);
         for (int i = first; i < first + PLACES; i++) {
             long found = table.get(i);

@@ -296,7 +296,10 @@ final class HypotheticalRun {
             return null;
         }
         if (settings.protocol().exportsOtlp()
-                && exchange.routed().cluster().service(exchange.routed().service()).failsWithoutToken()) {
+                && exchange.routed()
+                        .cluster()
+                        .service(exchange.routed().service())
+                        .failsWithoutToken()) {
             detail = "messages wait in " + (listener.spool == null ? "memory" : "the spool") + ", because "
                     + tenantProblem(exchange.routed(), null);
             return null;

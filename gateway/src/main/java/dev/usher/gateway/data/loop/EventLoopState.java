@@ -163,8 +163,8 @@ public final class EventLoopState {
     }
 
     /// Returns the number of things on this event loop that a shutdown waits for: exchanges, HTTP connections
-    /// that await a last request, TCP connections, UDP sessions, replays of spools, and queues of copies that are not
-    /// empty yet.
+    /// that await a last request, TCP connections, UDP sessions, replays of spools, and queues of copies that are
+    /// not empty yet.
     public int inFlight() {
         return http.clients.liveExchanges().size()
                 + http.clients.connectionsAwaitingLastRequest()

@@ -225,7 +225,9 @@ public final class ClientCertificateVerifier implements X509TrustManager {
         var number = numberOf(list);
         var otherNumber = numberOf(other);
         return number == null || otherNumber == null || number.equals(otherNumber)
-                ? list.getThisUpdate().toInstant().isBefore(other.getThisUpdate().toInstant())
+                ? list.getThisUpdate()
+                        .toInstant()
+                        .isBefore(other.getThisUpdate().toInstant())
                 : number.compareTo(otherNumber) < 0;
     }
 

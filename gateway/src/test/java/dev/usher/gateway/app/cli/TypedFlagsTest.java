@@ -100,7 +100,9 @@ class TypedFlagsTest {
 
     @Test
     void aSpoolHasAFolderAndASize() {
-        assertThat(run("GATEWAY --spool off").ok()).containsPattern("spool: .?off").doesNotContain("data_dir");
+        assertThat(run("GATEWAY --spool off").ok())
+                .containsPattern("spool: .?off")
+                .doesNotContain("data_dir");
         assertThat(run("GATEWAY --spool-size 5GiB").ok()).contains("5GiB").doesNotContain("data_dir");
         assertThat(run("GATEWAY --spool ./10GiB --spool-size 5GiB").ok()).contains("/10GiB", "5GiB");
     }

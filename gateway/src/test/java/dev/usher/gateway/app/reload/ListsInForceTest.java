@@ -36,7 +36,11 @@ class ListsInForceTest {
             restriction: {enabled: true}, tokens: {enabled: true}                          | true  | true
             """)
     void whatIsWrittenIsInForce(String keys, boolean restricted, boolean needsTokens) throws IOException {
-        var access = GatewayConfiguration.load(write(keys)).value().clusters().getFirst().access();
+        var access = GatewayConfiguration.load(write(keys))
+                .value()
+                .clusters()
+                .getFirst()
+                .access();
 
         assertThat(access.restriction().enabled()).isEqualTo(restricted);
         assertThat(access.tokens().enabled()).isEqualTo(needsTokens);

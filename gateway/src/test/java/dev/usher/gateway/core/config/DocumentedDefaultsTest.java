@@ -58,7 +58,9 @@ class DocumentedDefaultsTest {
                 .mapToObj(index -> lines.get(index).strip())
                 .toList();
 
-        assertThat(undocumented).containsExactly("- match: {ingest: [otlp_http, remote_write]}", "target:", "cluster: eu-west", "service: http");
+        assertThat(undocumented)
+                .containsExactly(
+                        "- match: {ingest: [otlp_http, remote_write]}", "target:", "cluster: eu-west", "service: http");
     }
 
     private List<String> replaceValue(int index, MatchResult key, String value) {

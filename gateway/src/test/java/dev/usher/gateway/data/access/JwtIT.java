@@ -244,8 +244,7 @@ class JwtIT {
     @ValueSource(strings = {"", ", framing: lf"})
     void aTcpSenderLosesNothingDuringTheCheckOrAtExpiry(String framing) throws IOException {
         try (var collector = new SocketDirector("c");
-                var gateway = options(
-                                TCP + ", token: first_line" + framing, issuer("*"), collector.port())
+                var gateway = options(TCP + ", token: first_line" + framing, issuer("*"), collector.port())
                         .start()) {
             try (var brief = RawClient.connect(gateway.port())) {
                 brief.send("Bearer " + red + "\none\n");
@@ -270,8 +269,7 @@ class JwtIT {
     @ValueSource(strings = {"", ", framing: lf"})
     void aTcpSenderLosesNothingByAResetDuringTheCheck(String framing) throws IOException {
         try (var collector = new SocketDirector("c");
-                var gateway = options(
-                                TCP + ", token: first_line" + framing, issuer("*"), collector.port())
+                var gateway = options(TCP + ", token: first_line" + framing, issuer("*"), collector.port())
                         .start()) {
             RawClient.connect(gateway.port()).send("Bearer " + red + "\none\n").reset();
 

@@ -111,7 +111,8 @@ class OverviewIT {
     void datagramsWithoutADirectorAreHeldAndThenLost(String protocol) {
         try (var device = new UdpPeer();
                 var gateway = TestGatewayOptions.with(director)
-                        .listener("protocol: udp, spool: off, timeouts: {queue: 2500ms}, director_protocol: " + protocol)
+                        .listener(
+                                "protocol: udp, spool: off, timeouts: {queue: 2500ms}, director_protocol: " + protocol)
                         .start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             device.send(gateway, "one");

@@ -319,8 +319,8 @@ class UdpToTcpIT {
 
     @Test
     void whatHasNoDirectorForTooLongIsDroppedAndCounted() {
-        try (var gateway =
-                options(a.port(), TO_TCP + ", spool: off, timeouts: {queue: 100ms}").start()) {
+        try (var gateway = options(a.port(), TO_TCP + ", spool: off, timeouts: {queue: 100ms}")
+                .start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             send(gateway, numbered("m", 10));
 

@@ -189,7 +189,8 @@ class DrainIT {
 
     @Test
     void aShutdownWaitsForTheRequestThatCrossesItsGoAway() throws Exception {
-        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one")).start();
+        try (var gateway =
+                        TestGatewayOptions.with(StubDirector.answering("one")).start();
                 var client = RawHttp2Connection.connect(gateway.port())) {
             client.request(1, "GET", "/", true).response(1);
 

@@ -15,7 +15,8 @@ import java.util.List;
 /// @param sizeBytes the spool's size limit; 0 if no configuration gives one
 /// @param orphaned whether a configuration shows that the spool's listener is gone
 record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
-    private static final String CHOICES = "gateway's configuration, or the folder of its --spool, which is data by default";
+    private static final String CHOICES =
+            "gateway's configuration, or the folder of its --spool, which is data by default";
 
     static final String FILE_DESCRIPTION = "The " + CHOICES + ".";
 

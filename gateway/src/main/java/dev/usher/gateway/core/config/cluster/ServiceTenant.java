@@ -106,7 +106,11 @@ public record ServiceTenant(
                         + model.getKey() + expected;
             }
         }
-        if (models.values().stream().map(ServiceTenant::tenantHeaders).distinct().count() == 1) {
+        if (models.values().stream()
+                        .map(ServiceTenant::tenantHeaders)
+                        .distinct()
+                        .count()
+                == 1) {
             return null;
         }
         List<String> names = models.keySet().stream().map(ServiceName::value).toList();

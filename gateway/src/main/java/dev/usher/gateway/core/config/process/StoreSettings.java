@@ -85,14 +85,15 @@ public record StoreSettings(
             }
 
             /// Returns the `sslmode` of connections to `server`. A server on another machine is verified unless the
-            /// URL says otherwise. With a named authority every mode becomes one that checks it, because the driver
-            /// would go on without TLS after a failed check in a weaker mode.
+            /// URL says otherwise. With a named authority every mode becomes one that checks it, because
+            /// the driver would go on without TLS after a failed check in a weaker mode.
             public String sslMode(Server server) {
                 if (server.isUnixSocket()) {
                     return "disable";
                 }
                 var mode = parameters.getOrDefault("sslmode", server.isLocal() ? "prefer" : "verify-full");
-                boolean namesAuthority = !parameters.getOrDefault("sslrootcert", "").isEmpty();
+                boolean namesAuthority =
+                        !parameters.getOrDefault("sslrootcert", "").isEmpty();
                 return namesAuthority && !mode.equals("verify-full") ? "verify-ca" : mode;
             }
 

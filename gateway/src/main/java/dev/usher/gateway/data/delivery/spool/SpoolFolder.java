@@ -122,7 +122,8 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
 
     private Path linkIn(Path dataDir) {
         return root(dataDir)
-                .resolve("%s.%08x%s".formatted(path.getFileName(), path.toString().hashCode(), LINK));
+                .resolve("%s.%08x%s"
+                        .formatted(path.getFileName(), path.toString().hashCode(), LINK));
     }
 
     /// Deletes this spool if it holds no message and no process has it open, and the folder `spool` in `dataDir`

@@ -217,9 +217,8 @@ final class SpoolSpace {
         /// @param closing whether the listener ends, which may exceed the size and the reserve somewhat
         boolean hasRoom(boolean closing) {
             long excess = SpoolSpace.this.heldBytes() - sizeBytes;
-            long allowed = closing
-                    ? Math.min(STOP_BYTES + usedReserveBytes(), diskLimitAtStopBytes - sizeBytes)
-                    : lentBytes();
+            long allowed =
+                    closing ? Math.min(STOP_BYTES + usedReserveBytes(), diskLimitAtStopBytes - sizeBytes) : lentBytes();
             return excess < 0 || excess < allowed || fitsReserve(0);
         }
 

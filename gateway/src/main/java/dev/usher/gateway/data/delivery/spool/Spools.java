@@ -158,8 +158,10 @@ public final class Spools implements MetricSource {
     private String whatReplays(SpoolFolder folder) {
         var owner = SpoolOwner.read(folder.path());
         boolean hasNamesake = open.values().stream()
-                .anyMatch(spool -> isInUse.test(spool) && spool.folder.listener().equals(folder.listener()));
-        return owner == null || gateway.succeeds(owner, folder.path()) && (!hasNamesake || owner.hasFile(gateway.file()))
+                .anyMatch(
+                        spool -> isInUse.test(spool) && spool.folder.listener().equals(folder.listener()));
+        return owner == null
+                        || gateway.succeeds(owner, folder.path()) && (!hasNamesake || owner.hasFile(gateway.file()))
                 ? "a " + folder.protocol() + " listener " + folder.listener() + " with this spool"
                 : "that its owner does, which is " + owner;
     }
@@ -167,7 +169,9 @@ public final class Spools implements MetricSource {
     /// Whether [#findOrphans] could give a new result without a reload: there are orphaned spools or spools of
     /// other processes, or an open spool is no longer in use.
     public boolean mayHaveOrphans() {
-        return !orphans.isEmpty() || hasSpoolsOfOthers || !open.values().stream().allMatch(isInUse);
+        return !orphans.isEmpty()
+                || hasSpoolsOfOthers
+                || !open.values().stream().allMatch(isInUse);
     }
 
     /// Closes all spools, and blocks until each has written and synced what was appended, for up to 20 s each. Empty

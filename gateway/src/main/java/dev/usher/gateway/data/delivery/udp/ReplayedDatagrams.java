@@ -79,7 +79,8 @@ final class ReplayedDatagrams {
         private long firstStepInDoubt = -RecentMessages.STEPS;
 
         @Override
-        public void add(long step, long nowNanos, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
+        public void add(
+                long step, long nowNanos, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
             var last = kept.peekLast();
             if (last == null
                     || last.step != step

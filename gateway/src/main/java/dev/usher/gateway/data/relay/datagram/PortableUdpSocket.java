@@ -93,7 +93,8 @@ public final class PortableUdpSocket implements UdpSocket {
     }
 
     private static UdpSocket open(InetSocketAddress family, Setup setup) throws IOException {
-        var channel = family.getAddress() instanceof Inet6Address || family.getAddress().isAnyLocalAddress()
+        var channel = family.getAddress() instanceof Inet6Address
+                        || family.getAddress().isAnyLocalAddress()
                 ? DatagramChannel.open()
                 : DatagramChannel.open(StandardProtocolFamily.INET);
         try {

@@ -290,8 +290,8 @@ class PostgresqlConnectionIT {
                 url(shared()) + "?sslmode=verify-full&sslrootcert=ca.crt",
                 url(shared()) + "?sslmode=require&sslrootcert=absent.crt",
                 both + "?sslmode=verify-full")) {
-            assertThatThrownBy(() -> SqlStore.open(location(url), 0, 1, Ticker.system())
-                            .close())
+            assertThatThrownBy(() ->
+                            SqlStore.open(location(url), 0, 1, Ticker.system()).close())
                     .as(url)
                     .hasMessageContaining("(expected: ");
         }

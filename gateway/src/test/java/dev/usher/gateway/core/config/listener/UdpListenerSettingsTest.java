@@ -18,7 +18,9 @@ class UdpListenerSettingsTest {
     @Test
     void exportersMayBeSilentForLongerThanOtherDevices() {
         assertThat(read(TARGET).timeouts().idle()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(read(TARGET + ", flow: auto, source_address: none").timeouts().idle())
+        assertThat(read(TARGET + ", flow: auto, source_address: none")
+                        .timeouts()
+                        .idle())
                 .isEqualTo(Duration.ofHours(1));
     }
 

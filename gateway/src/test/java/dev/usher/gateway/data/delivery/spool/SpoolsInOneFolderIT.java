@@ -42,7 +42,9 @@ class SpoolsInOneFolderIT {
         gateways.getLast().findOrphans();
 
         assertThat(other.awaitsPredecessor()).isFalse();
-        assertThat(gateways.getLast().statuses()).extracting(SpoolStatus::orphaned).containsExactly(false);
+        assertThat(gateways.getLast().statuses())
+                .extracting(SpoolStatus::orphaned)
+                .containsExactly(false);
 
         keep("of b\n", other);
         stop();
@@ -67,7 +69,10 @@ class SpoolsInOneFolderIT {
         var backlogs = gateways.getLast().statuses().stream()
                 .map(status -> SpoolBacklog.of(status, status.sizeBytes(), null))
                 .toList();
-        assertThat(TrafficVerdict.of(List.of(), List.of(), backlogs).getFirst().words().nextStep())
+        assertThat(TrafficVerdict.of(List.of(), List.of(), backlogs)
+                        .getFirst()
+                        .words()
+                        .nextStep())
                 .contains("delete that file and restart this gateway");
 
         stop();

@@ -171,7 +171,8 @@ class RealLoadIT {
             assertThat(gateway.metrics()).containsPattern("usher_hec_channel_moves_total\\{.*eu-west.*} 2.0");
             gateway.dataPlane().overview().measureNow();
             assertThat(gateway.dataPlane().overview().findings())
-                    .filteredOn(finding -> "channel_moved".equals(finding.subject().code()))
+                    .filteredOn(
+                            finding -> "channel_moved".equals(finding.subject().code()))
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.text()).contains("HEC channels", "ossibly los"));
         }

@@ -64,8 +64,9 @@ class FlowExporterIT extends UdpFixture {
     @ParameterizedTest
     @CsvSource({"127.0.0.1, 127.0.0.1", "[::1], ::1"})
     void theNewDirectorGetsTheOptionsOfQuietDomainsFromAllPortsBeforeTheFlows(String listener, String host) {
-        try (var gateway =
-                both("flow: auto, source_address: none, address: '" + listener + ":0'").eventLoops(2).start()) {
+        try (var gateway = both("flow: auto, source_address: none, address: '" + listener + ":0'")
+                .eventLoops(2)
+                .start()) {
             var address = new InetSocketAddress(host, gateway.port());
             IntStream.range(0, 10).forEach(domain -> peer(host, 0).send(address, text(netflow(2, 7, domain, OPTIONS))));
             var lineCard = peer(host, 0);
@@ -114,7 +115,8 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void flowsDoNotOvertakeOptionsThatHaveWaitedWithThem() {
-        try (var gateway = one("flow: auto, source_address: none, timeouts: {queue: 1h}").start()) {
+        try (var gateway =
+                one("flow: auto, source_address: none, timeouts: {queue: 1h}").start()) {
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             IntStream.range(256, 276).forEach(domain -> device.send(gateway, netflow(2, 1, domain, TEMPLATE, DATA)));
@@ -145,7 +147,8 @@ class FlowExporterIT extends UdpFixture {
     @Test
     @Tag("soak")
     void optionsAreKeptLongerWhileAnyDomainSends() {
-        try (var gateway = both("flow: auto, source_address: none, timeouts: {idle: 2s}").start()) {
+        try (var gateway =
+                both("flow: auto, source_address: none, timeouts: {idle: 2s}").start()) {
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             device.send(gateway, netflow(1, 1, 7, TEMPLATE));
             await("the quiet domain without options has ended", () -> {
@@ -167,7 +170,8 @@ class FlowExporterIT extends UdpFixture {
 
     @Test
     void refreshesOfNetflowLeaveNoGapInTheSequenceAndHideNone() {
-        try (var gateway = one("flow: auto, source_address: none, templates: {refresh: 100ms}").start()) {
+        try (var gateway = one("flow: auto, source_address: none, templates: {refresh: 100ms}")
+                .start()) {
             device.send(gateway, netflow(2, 0, 6, OPTIONS));
             device.send(gateway, netflow(1, 0, 256, TEMPLATE));
             int next = sendUntilRefreshedTwice(gateway);

@@ -64,7 +64,8 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void aRestartedDirectorGetsTheTemplateThatHoldsForTheDataThatHasWaited() {
-        try (var gateway = one("flow: ipfix, source_address: none, timeouts: {queue: 1h}").start()) {
+        try (var gateway =
+                one("flow: ipfix, source_address: none, timeouts: {queue: 1h}").start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
             a.await(0);
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
@@ -83,7 +84,8 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void templatesAreRepeatedForADirectorWhoseRestartWentUnnoticed() {
-        try (var gateway = one("flow: ipfix, source_address: none, templates: {refresh: 100ms}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, templates: {refresh: 100ms}")
+                .start()) {
             router.send(gateway, ipfix(0, 1, TEMPLATE));
 
             await("the template comes again", () -> {
@@ -110,7 +112,8 @@ class FlowRelayIT extends UdpFixture {
 
     @Test
     void anExporterWaitsForTheFirstHealthCheckOfItsDirector() {
-        try (var gateway = both("flow: ipfix, source_address: none").healthUnknown().start()) {
+        try (var gateway =
+                both("flow: ipfix, source_address: none").healthUnknown().start()) {
             gateway.setHealth("a", DirectorHealth.UP);
             router.send(gateway, ipfix(0, 1, DATA));
             await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);

@@ -57,7 +57,8 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void oneSourceCannotFillTheMemoryForTemplates() {
-        try (var gateway = one("flow: ipfix, source_address: none, templates: {size: 1MiB}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, templates: {size: 1MiB}")
+                .start()) {
             var large = set(2, "0100 0800" + "00080004".repeat(2048));
             for (int domain = 0; domain < 70; domain++) {
                 device.send(gateway, ipfix(0, domain, large));
@@ -74,7 +75,8 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void provisionalSessionsOfASourceGiveWayToItsNewOne() {
-        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions_per_source: 2}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions_per_source: 2}")
+                .start()) {
             peer("127.0.0.3", 0).send(gateway, ipfix(0, 0));
             a.await(0);
             IntStream.range(0, 5).forEach(domain -> device.send(gateway, ipfix(0, domain)));
@@ -89,7 +91,8 @@ class UdpAbuseIT extends UdpFixture {
 
     @Test
     void silentProvisionalSessionsEndOnlyWhileALimitIsNearlyReached() {
-        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions: 10}").start()) {
+        try (var gateway =
+                one("flow: ipfix, source_address: none, limits: {sessions: 10}").start()) {
             IntStream.range(0, 10).forEach(domain -> device.send(gateway, ipfix(0, domain)));
             a.await(9);
 

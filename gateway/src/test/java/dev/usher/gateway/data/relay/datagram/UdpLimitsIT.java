@@ -79,7 +79,8 @@ class UdpLimitsIT extends UdpFixture {
 
     @Test
     void aFloodOfNewSourcesDisplacesOnlyNewSources() {
-        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions: 3}").start()) {
+        try (var gateway =
+                one("flow: ipfix, source_address: none, limits: {sessions: 3}").start()) {
             device.send(gateway, ipfix(0, 1));
             var socketOfDevice = a.await(0).sender();
             long start = Ticker.system().nanos();
@@ -105,7 +106,8 @@ class UdpLimitsIT extends UdpFixture {
 
     @Test
     void oneSourceCannotTakeAllSessions() {
-        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions_per_source: 2}").start()) {
+        try (var gateway = one("flow: ipfix, source_address: none, limits: {sessions_per_source: 2}")
+                .start()) {
             IntStream.range(0, 2).forEach(domain -> device.send(gateway, ipfix(0, domain)));
             a.await(1);
             long start = Ticker.system().nanos();

@@ -30,8 +30,7 @@ class UdpManyLoopsIT extends UdpFixture {
     @ParameterizedTest
     @ValueSource(strings = {"none", "source"})
     void aBacklogLeavesAtOnePace(String session) {
-        try (var gateway =
-                start(one("spool: off, session: " + session).healthUnknown(), 64)) {
+        try (var gateway = start(one("spool: off, session: " + session).healthUnknown(), 64)) {
             var devices = devices(40);
             send(gateway, devices, "1");
             send(gateway, devices, "2");

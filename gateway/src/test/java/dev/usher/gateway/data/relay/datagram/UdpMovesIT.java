@@ -138,8 +138,8 @@ class UdpMovesIT extends UdpFixture {
     @ParameterizedTest
     @ValueSource(strings = {"none", "source"})
     void whatHasWaitedTooLongIsDroppedAndCounted(String session) {
-        try (var gateway =
-                one("spool: off, session: " + session + ", timeouts: {queue: 100ms}").start()) {
+        try (var gateway = one("spool: off, session: " + session + ", timeouts: {queue: 100ms}")
+                .start()) {
             gateway.markDown("a", RejectionCause.DIRECTOR_TIMEOUT);
 
             device.send(gateway, "one");
@@ -199,7 +199,8 @@ class UdpMovesIT extends UdpFixture {
 
     @Test
     void theDeadlineOfAShutdownDropsWhatWaitsAndCountsIt() {
-        try (var gateway = one("spool: off, timeouts: {queue: 1h}").healthUnknown().start()) {
+        try (var gateway =
+                one("spool: off, timeouts: {queue: 1h}").healthUnknown().start()) {
             device.send(gateway, "message");
             await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
             gateway.stopListening();

@@ -18,8 +18,11 @@ class UdpPortRecoveryIT extends UdpFixture {
     @Test
     void aCollectorWithOnlyUdpPassesTheDefaultCheckAndASecondTakesOver() {
         var pool = "[{name: eu-west, directors: ['127.0.0.1:%d', '127.0.0.1:%d']}]".formatted(a.port(), b.port());
-        try (var gateway =
-                one("session: none").clusters(pool).healthUnknown().withHealthChecks().start()) {
+        try (var gateway = one("session: none")
+                .clusters(pool)
+                .healthUnknown()
+                .withHealthChecks()
+                .start()) {
             await("both get datagrams", () -> {
                 device.send(gateway, "before");
                 return !a.texts().isEmpty() && !b.texts().isEmpty();

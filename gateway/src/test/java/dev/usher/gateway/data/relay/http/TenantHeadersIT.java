@@ -125,7 +125,9 @@ class TenantHeadersIT {
             }
 
             assertThat(statuses).containsExactly(200, 200, 503, 503, 503);
-            assertThat(director.received()).hasSize(2).allMatch(each -> each.field("x-scope-orgid").isEmpty());
+            assertThat(director.received())
+                    .hasSize(2)
+                    .allMatch(each -> each.field("x-scope-orgid").isEmpty());
         }
     }
 
@@ -173,11 +175,7 @@ class TenantHeadersIT {
                 {name: %1$s, type: pool, health: {service: default},
                  directors: [{name: %1$s-1, address: 127.0.0.1, services: {default: %2$d, b: %2$d, c: %2$d}}],
                  services: {%3$s}, access: {tokens: {enabled: true,
-                  list: [{name: a, digest: '%4$s', expires: unlimited, attributes: {tenant: '42', team: '42'}}]}}}"""
-                .formatted(
-                        name,
-                        port,
-                        services.replace("TOKEN", "{token_attribute: tenant}"),
-                        TestGatewayOptions.digest("key-a"));
+                  list: [{name: a, digest: '%4$s', expires: unlimited, attributes: {tenant: '42', team: '42'}}]}}}""".formatted(
+                name, port, services.replace("TOKEN", "{token_attribute: tenant}"), TestGatewayOptions.digest("key-a"));
     }
 }

@@ -216,7 +216,8 @@ class SyslogFailoverIT {
     @Test
     void aDirectorThatEndsWhileMessagesAreStillOnTheirWayHasNotConfirmedThem() throws IOException {
         var message = "x".repeat(999) + "\n";
-        try (var gateway = gateway(", spool: off, messages: {confirm_timeout: 2s}").start();
+        try (var gateway =
+                        gateway(", spool: off, messages: {confirm_timeout: 2s}").start();
                 var device = connect(gateway.port())) {
             var full = unreadAt(first, device, message);
             write(device, message.repeat(199));

@@ -37,9 +37,8 @@ record TrialAnswer(ExchangeSummary summary, BodySink client, int randomNumber) i
         if (summary.grpcErrorFields != null) {
             return parse("HTTP/1.1 " + response.status + " \r\n" + GrpcFields.asUnavailable(lines, randomNumber));
         }
-        var wait = summary.namesTimeToWait
-                ? ""
-                : "Retry-After: " + ErrorResponse.retryAfterSeconds(randomNumber) + "\r\n";
+        var wait =
+                summary.namesTimeToWait ? "" : "Retry-After: " + ErrorResponse.retryAfterSeconds(randomNumber) + "\r\n";
         return parse("HTTP/1.1 503 Service Unavailable\r\n" + lines + wait);
     }
 

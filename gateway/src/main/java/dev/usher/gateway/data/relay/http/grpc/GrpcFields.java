@@ -52,7 +52,8 @@ public final class GrpcFields {
     }
 
     private static String detailsLine(byte[] status) {
-        return "grpc-status-details-bin: " + Base64.getEncoder().withoutPadding().encodeToString(status) + "\r\n";
+        return "grpc-status-details-bin: "
+                + Base64.getEncoder().withoutPadding().encodeToString(status) + "\r\n";
     }
 
     /// Returns the `grpc-status` in a response's head, or null if there is none. Only a response that consists

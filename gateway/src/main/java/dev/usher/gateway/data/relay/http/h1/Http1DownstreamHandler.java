@@ -249,7 +249,8 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     /// Whether the client is between two requests. That is so if the last response has just ended or the next head has
-    /// just begun, each of which starts a timeout. It is also so if a request has arrived while the event loop stalled.
+    /// just begun, each of which starts a timeout. It is also so if a request has arrived while the event loop
+    /// stalled.
     private boolean isBusy() {
         return input.hadRequest()
                 && (context.loop().clock.nanos() - timeout.startedNanos() < BUSY_NANOS
