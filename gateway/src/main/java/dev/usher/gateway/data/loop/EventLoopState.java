@@ -292,7 +292,7 @@ public final class EventLoopState {
         if (inFlight() > 0) {
             cutAll(cause);
         }
-        http.clients.closeIdle(_ -> true, cause);
+        http.clients.closeAllAtOnce(cause);
         pools.closeAll();
     }
 

@@ -245,6 +245,7 @@ class MissingServiceIT {
         assertThat(usher("validate " + file).err().lines())
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).startsWith("note: Cluster web takes no syslog"),
+                        line -> assertThat(line).startsWith("note: ").contains("passes only ingest protocols"),
                         line -> assertThat(line).contains("warning: ", "token office", NO_HTTP, "gateway's file"));
     }
 

@@ -129,7 +129,7 @@ class ConfigurationDifferenceTest {
                 var changed = new ArrayList<>(lines);
                 changed.set(i, line);
                 var other = parse(changed, folder);
-                if (other.isPresent() && !other.equals(reference)) {
+                if (other.isPresent() && !settingsOf(other.get()).equals(settingsOf(reference.orElseThrow()))) {
                     assertThat(ConfigurationDifference.between(reference.orElseThrow(), other.get()))
                             .as(line)
                             .isNotEqualTo(new ConfigurationDifference(List.of(), List.of()));
@@ -139,6 +139,21 @@ class ConfigurationDifferenceTest {
         }
 
         assertThat(noticed).isGreaterThan(100);
+    }
+
+    /// Returns the configuration without the note of which keys `enabled` its file leaves out, which is no setting.
+    private static GatewayConfiguration settingsOf(GatewayConfiguration all) {
+        return new GatewayConfiguration(
+                all.gateway(),
+                all.admin(),
+                all.metrics(),
+                all.control(),
+                all.store(),
+                all.log(),
+                all.tracing(),
+                all.listeners(),
+                all.clusters(),
+                List.of());
     }
 
     /// The line with its value left out, with another number, and with the opposite flag.

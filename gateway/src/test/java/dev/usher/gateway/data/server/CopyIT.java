@@ -415,10 +415,10 @@ class CopyIT {
     }
 
     private TestGatewayOptions options(String listener, String copy) {
-        return TestGatewayOptions.with()
-                .ticker(time)
-                .listener(listener + "target: {cluster: eu-west, service: http, copy_to: {cluster: trial, service: http"
-                        + copy + "}}");
+        var target = "target: {cluster: eu-west, service: http, copy_to: {cluster: trial, service: http" + copy + "}}";
+        // The copies get a secret, so a route for HTTP has to name its paths.
+        var route = listener.contains("protocol:") ? target : "routes: [{match: {path_prefix: /}, " + target + "}]";
+        return TestGatewayOptions.with().ticker(time).listener(listener + route);
     }
 
     private static Cluster.Service withSecret(String header) {

@@ -49,6 +49,7 @@ class RoutingIT {
     private static final ClusterName STANDBY = new ClusterName("standby");
     static final String FALLBACK =
             "target: {cluster: eu-west, service: http, fallback: {cluster: standby, service: http}}";
+    private static final String FALLBACK_OF_ALL_PATHS = "routes: [{match: {path_prefix: /}, " + FALLBACK + "}]";
     private static final String BY_SOURCE = """
             routes: [{match: {device_cluster: standby}, target: {cluster: standby, service: http}},
               {match: {source: [127.0.0.3]}, target: {cluster: standby, service: http}},
@@ -96,7 +97,7 @@ class RoutingIT {
                 "X-Key",
                 new HeaderSource.PlainSecret(new SecretText("own"))));
         try (var b = StubDirector.answering("b");
-                var gateway = start(withToken(FALLBACK).service(service), ConnectionFaults.closedPort(), b.port())) {
+                var gateway = start(withToken(FALLBACK_OF_ALL_PATHS).service(service), ConnectionFaults.closedPort(), b.port())) {
             fail(gateway);
             assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\n")).isEqualTo(503);
 
@@ -122,7 +123,7 @@ class RoutingIT {
     void aTokenNeedsTheAttributesOfTheFallback() throws IOException {
         var services = Map.of(new ServiceName("http"), setting(Map.of("X-Team", new HeaderSource.Attribute("team"))));
         try (var b = StubDirector.answering("b");
-                var gateway = start(withToken(FALLBACK), ConnectionFaults.closedPort(), b.port(), services)) {
+                var gateway = start(withToken(FALLBACK_OF_ALL_PATHS), ConnectionFaults.closedPort(), b.port(), services)) {
             assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(503);
             fail(gateway);
 

@@ -27,6 +27,11 @@ public interface ClientConnection {
     /// @param cause the cause to record if an HTTP/1.1 connection is closed before its first request
     void closeWhenIdle(RejectionCause cause);
 
+    /// Closes the connection without waiting for a last request, because its event loop ends.
+    default void closeAtOnce(RejectionCause cause) {
+        closeWhenIdle(cause);
+    }
+
     /// Whether the connection is being closed, and still waits for a request that its client may send before it
     /// learns of that.
     default boolean awaitsLastRequest() {

@@ -63,6 +63,10 @@ public final class ClientConnections {
                 .forEach(registration -> registration.connection.closeWhenIdle(cause));
     }
 
+    public void closeAllAtOnce(RejectionCause cause) {
+        connections.stream().toList().forEach(registration -> registration.connection.closeAtOnce(cause));
+    }
+
     /// Asks the connections that would be closed after their next response to reconnect now, without waiting
     /// for another request.
     public void askToReconnect() {

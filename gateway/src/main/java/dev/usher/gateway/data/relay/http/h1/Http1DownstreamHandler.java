@@ -240,6 +240,14 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     @Override
+    public void closeAtOnce(RejectionCause cause) {
+        closeWhenIdle(cause);
+        if (awaitsLastRequest()) {
+            linger();
+        }
+    }
+
+    @Override
     public boolean awaitsLastRequest() {
         return closesWhenIdle && state == DownstreamState.HEAD && isBusy();
     }
