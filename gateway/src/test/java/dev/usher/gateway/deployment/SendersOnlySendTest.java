@@ -126,6 +126,13 @@ class SendersOnlySendTest {
         assertThat(behind("{routes: [{" + route + "}]}", SECRET).outcome(line)).isEqualTo(expected);
     }
 
+    @Test
+    void aPartOfATenantGoesOnlyWithIngestRequestsToo() {
+        var stages = behind("{target: {cluster: main, service: http}}", SECRET.replace("Authorization", "AccountID"));
+
+        assertThat(stages.outcome("GET /query")).isEqualTo("no_route");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             init --to 192.0.2.1:4318                                | ARROW                   | to otlp_grpc
@@ -138,6 +145,8 @@ class SendersOnlySendTest {
             gateway --to 192.0.2.1:4318                             | ARROW                   | to otlp_grpc
             gateway --to 192.0.2.1:80 --otlp-grpc-port 81           | GRPC /a.Service/Call    | to otlp_grpc
             gateway --to 192.0.2.1:80 --otlp-grpc-port 81           | GET /query              | to http
+            gateway --to 192.0.2.1:80 --to-header X-Team:key        | GET /query              | no_route
+            gateway --to 192.0.2.1:80 --to-header X-Team:key        | POST /v1/logs           | to http
             """)
     void flagsAddPathsAndGrpcCallsReachTheGrpcPort(String command, String line, String expected) throws IOException {
         var stages = behind(httpListenersOf(command).getFirst(), PLAIN);

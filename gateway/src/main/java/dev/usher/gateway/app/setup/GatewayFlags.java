@@ -160,7 +160,9 @@ public final class GatewayFlags {
             throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
         }
         checkCombination(listensWithTls());
-        if (paths.firstGiven() != null) {
+        // Any header may be a credential, whatever its name.
+        boolean takesRequests = protocol == ListenerKind.HTTP || protocol == ListenerKind.GRPC;
+        if (paths.firstGiven() != null || (takesRequests && pool.setsHeaders())) {
             defaultToSendOnly();
         }
         chooseGrpcPort();

@@ -134,7 +134,8 @@ public record ServiceHeaders(
                 || !complete
                 || !fromAttributes.isEmpty()
                 || (prefix != null && prefix.attribute() != null)
-                || TenantHeaders.areAllAmong(replaced);
+                || TenantHeaders.areAllAmong(replaced)
+                || (!fixed.isEmpty() && TenantHeaders.isAnyAmong(named));
     }
 
     public Map<String, SecretText> ofHealthChecks() {

@@ -123,7 +123,7 @@ final class RejectionWords {
                 new TroubleWords(
                         Nature.TEMPORARY,
                         "requests to %s {are|were} of no ingest protocol that passes",
-                        "Unless they are queries, add a route with match: {path_prefix: PATH}, or the flag"
+                        "If they only send data, add a route with match: {path_prefix: PATH}, or the flag"
                                 + " --path-prefix PATH. usher explain --refused shows the path.");
             case BAD_REQUEST, UNSUPPORTED_CODING ->
                 new TroubleWords(

@@ -37,6 +37,7 @@ import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.observability.DecisionRecord;
+import dev.usher.gateway.data.policy.MissingTenant;
 import dev.usher.gateway.data.relay.exportsplit.TypedResource;
 import dev.usher.gateway.data.relay.http.exportsplit.HeldExport;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
@@ -240,38 +241,8 @@ final class HypotheticalRun {
             return tokenProblem(cause, token);
         }
         return cause == RejectionCause.TOKEN_ATTRIBUTE_MISSING
-                ? tenantProblem(Objects.requireNonNull(routed), null)
+                ? MissingTenant.describe(Objects.requireNonNull(routed), null)
                 : authoriser.detail(cause);
-    }
-
-    /// Returns why a request or message would lack the tenant or another attribute, and what to write.
-    private static String tenantProblem(RoutedExchange route, @Nullable Token token) {
-        var headers = route.headers();
-        var problem = headers.tenantProblem();
-        if (problem != null) {
-            return problem;
-        }
-        var service = "services." + route.service();
-        if (token != null) {
-            if (headers.missingAttribute(token) != null || new AuthenticatedExchange(route, token).lacksPathSegment()) {
-                return attributeProblem(route, token);
-            }
-        } else if (headers.failWithoutToken() || new AuthenticatedExchange(route, null).lacksPathSegment()) {
-            return "service " + route.service() + " needs an attribute of a token, but no token is required here"
-                    + " (expected: token: required for Agents, or a fixed value in " + service + ")";
-        }
-        return "a gRPC call gets no path prefix, and so no tenant (expected: a tenant in " + service + ".headers.set)";
-    }
-
-    private static String attributeProblem(RoutedExchange route, Token token) {
-        var missing = route.headers().missingAttribute(token);
-        var needed =
-                missing == null ? Objects.requireNonNull(route.pathPrefix()).attribute() : missing;
-        var value = token.attributes().get(needed);
-        return value == null
-                ? "token " + token.name() + " has no attribute " + needed
-                : "attribute " + needed + " of token " + token.name() + ": " + value
-                        + " (expected: one segment of a path, with letters, digits and ._~:@-)";
     }
 
     private @Nullable String tokenProblem(RejectionCause cause, Token token) {
@@ -282,7 +253,7 @@ final class HypotheticalRun {
             case TOKEN_EXPIRED ->
                 "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());
             case TOKEN_SCOPE -> "token " + token.name() + " is not valid at this listener or from this source";
-            case TOKEN_ATTRIBUTE_MISSING -> tenantProblem(Objects.requireNonNull(routed), token);
+            case TOKEN_ATTRIBUTE_MISSING -> MissingTenant.describe(Objects.requireNonNull(routed), token);
             default -> null;
         };
     }
@@ -301,7 +272,7 @@ final class HypotheticalRun {
                         .service(exchange.routed().service())
                         .failsWithoutToken()) {
             detail = "messages wait in " + (listener.spool == null ? "memory" : "the spool") + ", because "
-                    + tenantProblem(exchange.routed(), null);
+                    + MissingTenant.describe(exchange.routed(), null);
             return null;
         }
         var service = state.clusters.service(exchange.routed());

@@ -110,7 +110,10 @@ public final class TokenAuthenticationStage {
         }
         if (exchange.lacksTenant(request)) {
             return new StageResult.Rejected<>(
-                    RejectionCause.TOKEN_ATTRIBUTE_MISSING, exchange.routed(), exchange.token());
+                    RejectionCause.TOKEN_ATTRIBUTE_MISSING,
+                    exchange.routed(),
+                    exchange.token(),
+                    MissingTenant.describe(exchange.routed(), exchange.token()));
         }
         return exchange.routed().headers().complete()
                 ? result

@@ -63,6 +63,16 @@ public final class TenantHeaders {
         return true;
     }
 
+    /// Whether `names` has a tenant header, even one that names only a part of the tenant.
+    public static boolean isAnyAmong(List<String> names) {
+        for (int i = 0; i < TABLE.size(); i++) {
+            if (names.contains(TABLE.get(i).name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Whether setting this header names the tenant. A fixed part of a tenant leaves the other part to the client.
     public static boolean isTenant(String header, HeaderSource source) {
         var known = TABLE.stream().filter(each -> each.name.equals(HeaderNames.fold(header)));

@@ -314,6 +314,8 @@ class IdentityHeadersIT {
             assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.code()).isEqualTo("token_attribute_missing");
             assertThat(director.received()).isEmpty();
+            assertThat(gateway.logEntry(0).detail()).contains("has no attribute");
+            assertThat(reply.toString()).doesNotContain("has no attribute");
         }
     }
 

@@ -75,8 +75,9 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             problem(
                     RejectionCause.NOT_INGEST,
                     503,
-                    "The request belongs to no ingest protocol that passes here. To allow it, the gateway needs a route"
-                            + " with match: {path_prefix: PATH} (flag: --path-prefix PATH)."),
+                    "The request belongs to no ingest protocol that passes here. If it only sends data, the gateway needs"
+                            + " a route with match: {path_prefix: PATH} (flag: --path-prefix PATH). Such a route"
+                            + " also passes queries and deletions at that path."),
             problem(RejectionCause.HEADER_TIMEOUT, 408, "The request's head did not arrive in time."),
             problem(RejectionCause.BODY_TOO_LARGE, 413, "The request's body is larger than this listener allows."),
             problem(RejectionCause.EXPORT_MALFORMED, 400, "The export is not valid OTLP."),
