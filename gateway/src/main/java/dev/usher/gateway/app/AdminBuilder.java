@@ -48,6 +48,7 @@ final class AdminBuilder {
     /// registers metrics and findings.
     ///
     /// @param scrape a function that renders the metrics
+    @SuppressWarnings("NullAway") // A compiled record's constructor has lost the annotations of its type arguments.
     AdminApiDependencies buildApi(
             AdminApiAuthenticationSetup operatorAccess, IncidentLog incidents, Supplier<String> scrape) {
         var events = startEvents();

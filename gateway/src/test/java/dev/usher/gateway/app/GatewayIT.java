@@ -252,8 +252,8 @@ class GatewayIT {
                     configuration.listeners().getFirst().address(), true);
             var gateway = start(new ServerSockets(Map.of(address, List.of(socket.intValue()))), () -> {});
             try {
-                four.send(new InetSocketAddress("127.0.0.1", udpPort), "four");
-                six.send(new InetSocketAddress("::1", udpPort), "six");
+                four.send(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), udpPort), "four");
+                six.send(new InetSocketAddress(InetAddress.ofLiteral("::1"), udpPort), "six");
 
                 collector.await(1);
                 assertThat(collector.texts()).containsExactlyInAnyOrder("four", "six");

@@ -155,7 +155,7 @@ public final class ClosedRoutes {
 
     private @Nullable String refusalBy(ClusterSettings cluster, ListenerSettings listener, RoutingRule route) {
         var name = "cluster " + cluster.name();
-        if (!cluster.enabled()) {
+        if (!cluster.enabled() && !listener.protocol().keepsMessages()) {
             return name + " is disabled (expected: enabled: true)";
         }
         var admitted = addressesOf(cluster);

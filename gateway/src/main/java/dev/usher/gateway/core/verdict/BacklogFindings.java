@@ -166,7 +166,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                 : new Finding.Words(
                         name + " cannot use its disk",
                         content(spool) + ", and further ones wait only in memory",
-                        "Mend the disk: " + spool.fault());
+                        "Mend the disk: " + spool.fault() + ".");
         var subject = subject();
         var code = spool.fault() == null ? null : SPOOL_FAULTY;
         return new Finding(

@@ -115,7 +115,7 @@ public interface Overflow {
     default void evict(Backlog backlog) {}
 
     /// Moves waiting messages from memory to the spool even beyond the spool's size, because they would be lost
-    /// otherwise. Does nothing without a spool, or while the disk takes no writes.
+    /// otherwise. Does nothing without a spool, or while the disk takes no writes or is nearly full.
     default void forceSpool(Backlog backlog) {}
 
     /// Removes all waiting messages from a backlog that ends. They count as lost, except in a replay, whose

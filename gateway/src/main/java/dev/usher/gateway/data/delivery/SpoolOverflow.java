@@ -145,7 +145,7 @@ public final class SpoolOverflow implements Overflow {
 
     @Override
     public void forceSpool(Backlog backlog) {
-        while (backlog.hasWaiting() && queue(backlog).isWritable()) {
+        while (backlog.hasWaiting() && queue(backlog).takesLastMessages()) {
             backlog.spoolFirst(queue(backlog));
         }
     }

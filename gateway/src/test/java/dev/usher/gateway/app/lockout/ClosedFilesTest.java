@@ -123,6 +123,11 @@ class ClosedFilesTest {
         assertWarns(listener, "enabled: true", null);
     }
 
+    @Test
+    void aDisabledClusterRefusesNoDevice() throws IOException {
+        assertWarns("protocol: udp, address: '127.0.0.1:1', target: {cluster: main}", "enabled: false", null);
+    }
+
     /// @param words null if the file must get no warning
     private void assertWarns(String listener, String cluster, @Nullable String words) throws IOException {
         var file = Files.writeString(folder.resolve("gateway.yaml"), """

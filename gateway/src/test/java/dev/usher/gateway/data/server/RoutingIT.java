@@ -97,7 +97,8 @@ class RoutingIT {
                 "X-Key",
                 new HeaderSource.PlainSecret(new SecretText("own"))));
         try (var b = StubDirector.answering("b");
-                var gateway = start(withToken(FALLBACK_OF_ALL_PATHS).service(service), ConnectionFaults.closedPort(), b.port())) {
+                var gateway = start(
+                        withToken(FALLBACK_OF_ALL_PATHS).service(service), ConnectionFaults.closedPort(), b.port())) {
             fail(gateway);
             assertThat(status(gateway, "GET /", TOKEN + "X-Tenant: forged\r\n")).isEqualTo(503);
 
@@ -123,7 +124,8 @@ class RoutingIT {
     void aTokenNeedsTheAttributesOfTheFallback() throws IOException {
         var services = Map.of(new ServiceName("http"), setting(Map.of("X-Team", new HeaderSource.Attribute("team"))));
         try (var b = StubDirector.answering("b");
-                var gateway = start(withToken(FALLBACK_OF_ALL_PATHS), ConnectionFaults.closedPort(), b.port(), services)) {
+                var gateway =
+                        start(withToken(FALLBACK_OF_ALL_PATHS), ConnectionFaults.closedPort(), b.port(), services)) {
             assertThat(status(gateway, "GET /", TOKEN)).isEqualTo(503);
             fail(gateway);
 

@@ -185,6 +185,12 @@ public final class SpoolQueue {
         return disk.writeFault == null;
     }
 
+    /// Whether messages that would be lost otherwise can be stored, even beyond the spool's size. They cannot if the
+    /// disk takes no writes, or has only the room left that a spool never uses.
+    public boolean takesLastMessages() {
+        return isWritable() && disk.space.diskHasRoomAtStop();
+    }
+
     /// Adds a batch, whether or not there is room.
     ///
     /// @param batch the messages, with their arrival time by the wall clock as it is set now

@@ -108,6 +108,10 @@ final class SpoolSpace {
         return storedBytes.get() + pendingBytes.get() < diskLimitBytes;
     }
 
+    boolean diskHasRoomAtStop() {
+        return storedBytes.get() + pendingBytes.get() < diskLimitAtStopBytes;
+    }
+
     synchronized void resize(long bytes) {
         configuredBytes = bytes;
         long room = Math.max(0, diskLimitBytes);

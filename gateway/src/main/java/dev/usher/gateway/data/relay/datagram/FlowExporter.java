@@ -78,8 +78,9 @@ final class FlowExporter {
     }
 
     private void warnIfMixedUp() {
-        if (context.settings.sourceAddress() == SourceAddressMode.NONE
-                && context.group.singleExporter.add(source) instanceof String warning) {
+        boolean hidesExporters = context.settings.sourceAddress() == SourceAddressMode.NONE;
+        var warning = hidesExporters ? context.group.singleExporter.add(source) : null;
+        if (warning != null) {
             LOG.log(Level.WARNING, "listener {0}: {1}", context.listener.name(), warning);
         }
     }

@@ -73,7 +73,8 @@ class PoolCommandsIT extends CommandFixture {
     @Test
     void theFlagsOfAGatewayStandForAFile() throws IOException {
         var flags = "gateway --print --listen :0 --to a:1,[::1]:2 ";
-        for (var protocol : List.of("http --to-tls", "grpc", "tcp", "syslog", "udp", "flow --source-address none --health-port 22")) {
+        for (var protocol : List.of(
+                "http --to-tls", "grpc", "tcp", "syslog", "udp", "flow --source-address none --health-port 22")) {
             var yaml = run(flags + "--allow 10.0.0.0/8 --protocol " + protocol).ok();
 
             assertThat(yaml).contains("check: tcp", "10.0.0.0/8");

@@ -135,6 +135,7 @@ class SpoolReserveTest {
         }
 
         assertThat(status().bytes()).isCloseTo(SIZE / 2 * 9 / 10, TWO_BATCHES);
+        assertThat(queue("down").takesLastMessages()).isFalse();
     }
 
     @Test
