@@ -10,6 +10,7 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
@@ -58,7 +59,10 @@ class PortableUdpIT extends UdpFixture {
     void aPortAloneTakesBothIpVersions() {
         try (var gateway = one("address: ':0', source_address: syslog_header").start()) {
             device.send(gateway, "<13>1 - host app - - - four");
-            peer("::1", 0).send(new InetSocketAddress("::1", gateway.port()), "<13>1 - host app - - - six");
+            peer("::1", 0)
+                    .send(
+                            new InetSocketAddress(InetAddress.ofLiteral("::1"), gateway.port()),
+                            "<13>1 - host app - - - six");
 
             assertThat(a.await(0).text()).contains("\"127.0.0.2\"", "four");
             assertThat(a.await(1).text()).contains("\"::1\"", "six");

@@ -66,9 +66,9 @@ class PartialSuccessIT {
     void theStatusNamesTheTenantAndQuotesOneShortLineWithoutItsToken() {
         var access = """
                 , services: {default: {path_prefix: /otlp/v1/traces}}, access: {tokens: {enabled: true, list: [
-                  {name: a, digest: '%s', expires: unlimited, attributes: {tenant: shop}}]}}""";
+                  {name: a, digest: '%s', expires: unlimited, attributes: {tenant: shop}}]}}""".formatted(TestGatewayOptions.digest(KEY));
         var words = "bad\r\n\u001b" + KEY + " " + "x".repeat(20_000);
-        try (var gateway = start(access.formatted(TestGatewayOptions.digest(KEY)))) {
+        try (var gateway = start(access)) {
             export(gateway, PROTOBUF, "/", answer(PROTOBUF, 1, words), false);
 
             var finding = Samplers.findings(gateway, exchanges).getFirst();
