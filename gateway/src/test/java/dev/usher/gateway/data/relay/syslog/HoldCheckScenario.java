@@ -105,6 +105,13 @@ abstract class HoldCheckScenario {
         Eventually.holds(what, Duration.ofSeconds(40), condition);
     }
 
+    /// Returns a syslog listener for a test that scripts each connection to a Director. It has a spool only if
+    /// `settings` names one, because a pause of the machine would otherwise send a message by way of the spool,
+    /// and so on another connection than the test expects.
+    static String scriptedListener(String settings) {
+        return "protocol: tcp, framing: auto" + settings + (settings.contains("spool:") ? "" : ", spool: off");
+    }
+
     TestGateway alone(String settings) {
         return options(settings).start();
     }
@@ -112,7 +119,7 @@ abstract class HoldCheckScenario {
     TestGatewayOptions options(String settings) {
         return TestGatewayOptions.with()
                 .director("first", first.port())
-                .listener("protocol: tcp, framing: auto" + settings)
+                .listener(scriptedListener(settings))
                 .dataDir(dataDir)
                 .ticker(new ScaledTicker(2))
                 .eventLoops(2)

@@ -172,7 +172,7 @@ class SharedConnectionsIT extends HoldCheckScenario {
                 first.lines.add(line);
             }
         }));
-        try (var gateway = start("", 0)) {
+        try (var gateway = start(", spool: on", 0)) {
             for (int i = 0; i < 20; i++) {
                 devices.add(connectFrom("127.0.0." + (i + 1), gateway.port()));
                 write(devices.getLast(), i == 7 ? "<13>poison\n" : "<13>" + i + "\n");

@@ -94,6 +94,6 @@ class SyslogConfirmationIT {
         return TestGatewayOptions.with()
                 .directors(first, second)
                 .ticker(time)
-                .listener("protocol: tcp, framing: auto" + settings);
+                .listener(HoldCheckScenario.scriptedListener(settings));
     }
 }

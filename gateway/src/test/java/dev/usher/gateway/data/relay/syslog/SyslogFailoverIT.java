@@ -394,6 +394,8 @@ class SyslogFailoverIT {
     }
 
     private TestGatewayOptions gateway(String settings) {
-        return TestGatewayOptions.with().directors(first, second).listener("protocol: tcp, framing: auto" + settings);
+        return TestGatewayOptions.with()
+                .directors(first, second)
+                .listener(HoldCheckScenario.scriptedListener(settings));
     }
 }

@@ -319,7 +319,7 @@ class SyslogRelayIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void tinyMessagesThatGrowByTheirOriginDoNotExhaustMemory(boolean spools) throws IOException {
-        var options = gateway(", source_address: syslog_header" + (spools ? "" : ", spool: off"))
+        var options = gateway(", source_address: syslog_header" + (spools ? ", spool: on" : ", spool: off"))
                 .bufferBytes(1 << 20)
                 .healthUnknown();
         try (var gateway = options.start()) {
@@ -390,6 +390,6 @@ class SyslogRelayIT {
     }
 
     private TestGatewayOptions gateway(String settings) {
-        return TestGatewayOptions.with().directors(director).listener("protocol: tcp, framing: auto" + settings);
+        return TestGatewayOptions.with().directors(director).listener(HoldCheckScenario.scriptedListener(settings));
     }
 }
