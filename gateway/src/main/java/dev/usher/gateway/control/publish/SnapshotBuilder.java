@@ -272,6 +272,8 @@ public final class SnapshotBuilder {
                 settings.listeners(),
                 sources.isEmpty() ? null : IpAllowList.of(sources),
                 settings.attributes(),
-                settings.bytesPerSecond());
+                settings.tenantSelection(),
+                settings.bytesPerSecond(),
+                null);
     }
 }

@@ -12,6 +12,7 @@ import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -211,6 +212,7 @@ final class ClusterMerger {
                     token.sources().stream().map(IpRange::parse).toList(),
                     token.listeners(),
                     token.attributes(),
+                    TenantSelection.NONE,
                     token.bytesPerSecond()));
         } catch (IllegalArgumentException _) {
             // The store copy lists this token among its row problems.

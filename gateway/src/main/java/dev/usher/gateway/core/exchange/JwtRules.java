@@ -214,6 +214,7 @@ public final class JwtRules {
                 Set.of(),
                 null,
                 attributes,
+                issuer.tenantSelection(),
                 issuer.bytesPerSecond(),
                 new Token.Jwt(claims, issuer.name(), cluster.issuers()));
     }

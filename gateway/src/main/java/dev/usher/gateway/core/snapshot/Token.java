@@ -1,11 +1,13 @@
 package dev.usher.gateway.core.snapshot;
 
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAtMillis when the token expires, in milliseconds since the epoch; [Long#MAX_VALUE] for never
 /// @param listeners the listeners at which it is valid; empty for all
 /// @param sources the source addresses from which it is valid; null for all
+/// @param tenantSelection how the resources of its OTLP exports name other tenants than its own
 /// @param bytesPerSecond the limit on the token's traffic; 0 for no limit
 /// @param jwt the claims and issuer if the token is a JWT; null for a stored token. The digest of a JWT stands
 ///     for its subject, so it outlasts a renewal.
@@ -26,6 +29,7 @@ public record Token(
         Set<ListenerName> listeners,
         @Nullable IpAllowList sources,
         Map<String, String> attributes,
+        TenantSelection tenantSelection,
         long bytesPerSecond,
         @Nullable Jwt jwt) {
 
@@ -42,7 +46,7 @@ public record Token(
         attributes = Map.copyOf(attributes);
     }
 
-    /// Creates a stored token, which is not a JWT.
+    /// Creates a stored token, which is not a JWT, and whose resources name no tenants.
     public Token(
             TokenName name,
             TokenDigest digest,
@@ -51,7 +55,7 @@ public record Token(
             @Nullable IpAllowList sources,
             Map<String, String> attributes,
             long bytesPerSecond) {
-        this(name, digest, expiresAtMillis, listeners, sources, attributes, bytesPerSecond, null);
+        this(name, digest, expiresAtMillis, listeners, sources, attributes, TenantSelection.NONE, bytesPerSecond, null);
     }
 
     /// Creates a stored token that has no attributes and no limit on its bytes per second.
@@ -77,6 +81,13 @@ public record Token(
     /// Returns the tenant to which the token's traffic counts: its attribute `tenant`, or else its name.
     public String tenant() {
         return attributes.getOrDefault(TENANT, name.value());
+    }
+
+    /// Returns this token with `tenant` as its attribute `tenant`, for the part of an export that names that tenant.
+    public Token withTenant(String tenant) {
+        var next = new HashMap<>(attributes);
+        next.put(TENANT, tenant);
+        return new Token(name, digest, expiresAtMillis, listeners, sources, next, tenantSelection, bytesPerSecond, jwt);
     }
 
     public boolean hasByteLimit() {

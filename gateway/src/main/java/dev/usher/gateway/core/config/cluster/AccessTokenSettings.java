@@ -34,6 +34,7 @@ public record AccessTokenSettings(
         List<IpRange> sources,
         Set<ListenerName> listeners,
         Map<String, String> attributes,
+        TenantSelection tenantSelection,
         long bytesPerSecond) {
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
@@ -67,6 +68,7 @@ public record AccessTokenSettings(
                             .check(AccessTokenSettings::checkListeners)
                             .map(Set::copyOf, names -> names.stream().sorted().toList()),
                     TokenAttributes.KEY,
+                    TenantSelection.KEY,
                     TokenByteRate.KEY)
             .derive("expires", values -> values.get(EXPIRES).orElse(null))
             .getter("expires", token -> Optional.ofNullable(token.expires));

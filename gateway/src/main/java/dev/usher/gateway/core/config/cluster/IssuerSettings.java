@@ -30,6 +30,7 @@ public record IssuerSettings(
         List<String> subjects,
         AttributeSource.Claim subjectClaim,
         Map<String, AttributeSource> attributes,
+        TenantSelection tenantSelection,
         long bytesPerSecond,
         @Nullable URI keysUrl,
         @Nullable Path keysFile,
@@ -93,6 +94,7 @@ public record IssuerSettings(
                             .doc(
                                     "The attributes of its tokens. A token whose claim is missing, or is no valid attribute,"
                                             + " is refused."),
+                    TenantSelection.KEY,
                     TokenByteRate.KEY.doc("How much each subject may send to each gateway in a second."),
                     Keys.value("keys_url", URL_EXPECTED, IssuerSettings::parseUrl)
                             .doc("The URL of its JSON Web Key Set."),
@@ -142,6 +144,7 @@ public record IssuerSettings(
                 subjects,
                 subjectClaim,
                 attributes,
+                tenantSelection,
                 bytesPerSecond,
                 keysUrl,
                 keysFile,
@@ -164,7 +167,8 @@ public record IssuerSettings(
     /// Whether this issuer and `other` have the same `iss`, audience, `audience_claim`, `subject_claim` and
     /// location of keys, so that only their subjects decide which of them a token fits.
     public boolean checksTokensLike(IssuerSettings other) {
-        var keys = KEYS.without("name", "subjects", "attributes", "bytes_per_second", "ca", "credential_file", "proxy");
+        var keys = KEYS.without("name", "subjects", "attributes", "tenant_selection", "bytes_per_second")
+                .without("ca", "credential_file", "proxy");
         return keys.entries(this).equals(keys.entries(other));
     }
 
