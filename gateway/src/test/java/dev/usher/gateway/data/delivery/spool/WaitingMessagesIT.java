@@ -72,7 +72,14 @@ class WaitingMessagesIT {
                 assertThat(finding.words().nextStep()).contains("usher enable cluster old");
                 assertThat(gateway.explain("/").stages().toString()).contains("until it is enabled");
                 assertThat(old.next()).isZero();
-                gateway.publish(_ -> snapshot(routes, ""));
+                if (listener.endsWith(SPOOL)) {
+                    awaitSpooled(gateway, 50);
+                    gateway.publish(_ -> snapshot(routes, ""));
+                } else {
+                    // Only a spool orders two connections of a Device; see "Two paths" in the guarantees.
+                    gateway.publish(_ -> snapshot(routes, ""));
+                    await("those of the first connection arrive", () -> old.next() == 50);
+                }
                 send(gateway, DEVICE, 50, 10);
 
                 await("all arrive", () -> old.next() == 60);
