@@ -75,7 +75,7 @@ record PackageRules(String root) {
             dataPlane("rebalance", EVENT_LOOPS + BELOW_EVENT_LOOPS),
             dataPlane("explain", "access " + EVENT_LOOPS + BELOW_EVENT_LOOPS),
             dataPlane("pipeline", "access " + EVENT_LOOPS + BELOW_EVENT_LOOPS),
-            dataPlane("report", EVENT_LOOPS + "observability count director"),
+            dataPlane("sampling", EVENT_LOOPS + "observability count director"),
             Map.entry("gateway.data.server", List.of("gateway.core", "gateway.data", "foundation.time")),
             Map.entry(
                     "gateway.control.store",

@@ -48,7 +48,8 @@ final class SightingExchange {
     private record Round(
             long startNanos, @Nullable Set<SidecarSighting> written, List<GatewayReportRows.OverviewRow> rows) {}
 
-    /// Creates the exchange for the gateway `self`.
+    /// Creates the object through which the gateway `self` tells the other gateways which sidecars are connected to
+    /// it, and learns which are connected to them.
     ///
     /// @param store the store if other gateways can use it too, and otherwise null
     SightingExchange(GatewayInstance self, @Nullable Store store, Executor eventLoop, Ticker ticker) {

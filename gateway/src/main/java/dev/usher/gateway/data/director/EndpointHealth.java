@@ -3,11 +3,13 @@ package dev.usher.gateway.data.director;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.status.AnswerCounts;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +26,12 @@ public final class EndpointHealth {
     /// The length of the moving average in [#refusalRate], as a rough number of responses.
     private static final int RATE_RESPONSES = 16;
 
-    public final SyslogExportHistory exports = new SyslogExportHistory();
     public final RecentRefusals refusals = new RecentRefusals();
 
     private final DirectorRuntimeState director;
     private final Address address;
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
+    private final AtomicReference<@Nullable Object> transportState = new AtomicReference<>();
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private final AtomicInteger refusedDatagrams = new AtomicInteger();
     private volatile CloseJudge judge = CloseJudge.TRUSTING;
@@ -116,6 +118,15 @@ public final class EndpointHealth {
 
     public boolean wasSilentWhenRemoved() {
         return silentWhenRemoved;
+    }
+
+    /// Returns what a transport remembers of this endpoint, and creates it at the first call. It lives as long as
+    /// the endpoint. All callers must name the same `type`.
+    public <T> T transportState(Class<T> type, Supplier<T> create) {
+        if (transportState.get() == null) {
+            transportState.compareAndSet(null, create.get());
+        }
+        return type.cast(Objects.requireNonNull(transportState.get()));
     }
 
     public DirectorRuntimeState director() {

@@ -102,7 +102,8 @@ public final class ServerSockets {
         start.run();
     }
 
-    /// Begins to read the inherited sockets. Blocks.
+    /// Begins to read the inherited sockets. Blocks until the event loops read each UDP socket, except those that
+    /// wait for the spool of the replaced process.
     public void startAccepting() {
         List<Runnable> starts;
         synchronized (this) {

@@ -12,7 +12,7 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import dev.usher.gateway.data.director.DirectorHealth;
-import dev.usher.gateway.data.report.OverviewRecorder;
+import dev.usher.gateway.data.sampling.OverviewRecorder;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.SocketDirector;

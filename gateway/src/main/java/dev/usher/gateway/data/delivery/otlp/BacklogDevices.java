@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives the exports and the [RefusalPolicy] of one backlog access to that backlog's queue, its spool and its state.
 /// *Confined to one event loop.*
-final class BacklogDevices implements RefusalPolicy.Backlog {
+final class BacklogDevices implements RefusalPolicy.BacklogFacts {
     final MessageQueue queue;
     final RefusalPolicy policy;
 
@@ -42,7 +42,7 @@ final class BacklogDevices implements RefusalPolicy.Backlog {
 
     @Override
     public boolean isLastTry() {
-        return policy.kind.isRetry() && Objects.requireNonNull(replayed).lacksRoom();
+        return policy.kind.isAsideReplay() && Objects.requireNonNull(replayed).lacksRoom();
     }
 
     @Override
@@ -103,7 +103,7 @@ final class BacklogDevices implements RefusalPolicy.Backlog {
             return false;
         }
         replayed.setAside(batches.stream().map(queue::takeForSpool).toList());
-        if (!policy.kind.isRetry()) {
+        if (!policy.kind.isAsideReplay()) {
             queue.accounting.onSetAside(cause, messages, device);
         }
         return true;

@@ -2,7 +2,6 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.otlp.RefusalPolicy.Standing;
-import dev.usher.gateway.data.director.SyslogExportTimes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

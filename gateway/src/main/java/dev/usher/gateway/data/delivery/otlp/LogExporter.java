@@ -7,7 +7,6 @@ import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.SyslogExportHistory;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -37,7 +37,7 @@ final class MergedRequest {
     /// the request would become too large, it returns null and leaves `body` to the caller.
     synchronized LogExporter.@Nullable Request add(
             SyslogExportCallbacks callbacks, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
-        if (bytes + body.readableBytes() > endpoint.exports.bytesMax(callbacks.nowNanos())) {
+        if (bytes + body.readableBytes() > SyslogExportHistory.of(endpoint).bytesMax(callbacks.nowNanos())) {
             return null;
         }
         bytes += body.readableBytes();

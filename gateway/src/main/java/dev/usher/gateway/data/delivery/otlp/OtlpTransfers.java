@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class OtlpTransfers implements Transfers {
 
     /// The wait before the next transfer, after an export that could send none of the backlog's batches.
-    private static final long RETRY_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long UNSENT_WAIT_NANOS = Duration.ofMillis(50).toNanos();
 
     private final OtlpTransport transport = new OtlpTransport();
     private final SyslogExportLanes lanes;
@@ -83,20 +83,21 @@ public final class OtlpTransfers implements Transfers {
         if (isHeldBackAt(endpoint) || transport.hasFailed(endpoint)) {
             return 2;
         }
-        return endpoint.exports.backoff.isPaused(callbacks.nowNanos()) ? 1 : 0;
+        return SyslogExportHistory.of(endpoint).backoff.isPaused(callbacks.nowNanos()) ? 1 : 0;
     }
 
     private boolean isHeldBackAt(EndpointHealth endpoint) {
         long nowNanos = callbacks.nowNanos();
         boolean repeat = queue.waitingBytes() > 0 && queue.next().wasTried();
-        return endpoint.exports.budget.holdsBack(repeat, device != null && devices.policy.isSearched(device), nowNanos)
-                || device != null && devices.policy.isHeldBack(device, endpoint.exports, nowNanos);
+        var history = SyslogExportHistory.of(endpoint);
+        return history.budget.holdsBack(repeat, device != null && devices.policy.isSearched(device), nowNanos)
+                || device != null && devices.policy.isHeldBack(device, history, nowNanos);
     }
 
     @Override
     public boolean prepare(EndpointHealth target, boolean settled, long nowNanos) {
         pausedAt = isHeldBackAt(target) ? target : null;
-        if (device != null && devices.policy.isHeldBack(device, target.exports, nowNanos)) {
+        if (device != null && devices.policy.isHeldBack(device, SyslogExportHistory.of(target), nowNanos)) {
             devices.policy.onDelayed(nowNanos);
         }
         return pausedAt == null && nowNanos - notBeforeNanos >= 0;
@@ -105,7 +106,8 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean mayReturnMessages() {
         return share != null
-                && (queue.hasReturned() || share.endpoint().exports.backoff.outageNanos(callbacks.nowNanos()) >= 0);
+                && (queue.hasReturned()
+                        || SyslogExportHistory.of(share.endpoint()).backoff.outageNanos(callbacks.nowNanos()) >= 0);
     }
 
     @Override
@@ -144,7 +146,7 @@ public final class OtlpTransfers implements Transfers {
         if (device == null) {
             return true;
         }
-        if (devices.policy.hasEnough(device, messages, current.endpoint().exports, nowNanos)) {
+        if (devices.policy.hasEnough(device, messages, SyslogExportHistory.of(current.endpoint()), nowNanos)) {
             current.progress.isCutShort = true;
             return false;
         }
@@ -171,7 +173,7 @@ public final class OtlpTransfers implements Transfers {
     public void onEnded() {
         var progress = Objects.requireNonNull(share).progress;
         if (progress.state == Transfer.State.RETURNED && !progress.wasSent) {
-            notBeforeNanos = callbacks.nowNanos() + RETRY_NANOS;
+            notBeforeNanos = callbacks.nowNanos() + UNSENT_WAIT_NANOS;
         }
         share = null;
     }

@@ -5,7 +5,6 @@ import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.SyslogExportHistory;
 import java.time.Duration;
 
 /// The transport for syslog by OTLP, in which the Director's answer to each [SyslogExport] confirms its messages.
@@ -26,8 +25,9 @@ public record OtlpTransport() implements SyslogTransport {
 
     @Override
     public boolean isSilentAlone(EndpointHealth endpoint, DirectorSelector directors, long sinceNanos) {
-        return !endpoint.exports.hasAcceptedSince(sinceNanos)
-                && directors.selectable().stream().anyMatch(each -> each.exports.hasAcceptedSince(sinceNanos));
+        return !SyslogExportHistory.of(endpoint).hasAcceptedSince(sinceNanos)
+                && directors.selectable().stream()
+                        .anyMatch(each -> SyslogExportHistory.of(each).hasAcceptedSince(sinceNanos));
     }
 
     @Override

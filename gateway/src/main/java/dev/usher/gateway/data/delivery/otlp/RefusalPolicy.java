@@ -3,10 +3,8 @@ package dev.usher.gateway.data.delivery.otlp;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.otlp.LogExporter.Answer;
+import dev.usher.gateway.data.delivery.otlp.SyslogExportBudget.Purpose;
 import dev.usher.gateway.data.delivery.queue.BacklogOwner;
-import dev.usher.gateway.data.director.SyslogExportBudget.Purpose;
-import dev.usher.gateway.data.director.SyslogExportHistory;
-import dev.usher.gateway.data.director.SyslogExportTimes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -32,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// - It is in an **outage** from its third refusal in a row, not counting most repeats, until it accepts. Refused
 ///   Devices then take turns at the tries of each pause, and the pauses double from 1 s to 30 s. If a limit may give
 ///   the answer, the tries become fewer, and new Devices wait for the pause too.
-/// - A **lockout** is such an outage that has lasted 12 s. Its end can show a limit, and can begin a **slow
-///   start**: five minutes in which the Director stays limited, and small full batches have shrinking pauses.
+/// - A **ban** is such an outage that has lasted 12 s. Its end can show a limit, and can begin a **cool-down**:
+///   five minutes in which the Director stays limited, and small full batches have shrinking pauses.
 /// - The **full batch** has all Devices that need no request apart. Any other request is **extra**, and needs one of
 ///   the 64 permits of the Director's `SyslogExportBudget`. At a limit, only four come back each second, and solo
 ///   requests get at most 40 and then one for every eighth full batch.
 /// - A **solo request** sends a Device alone, because a 204 may tell of only one Device of a request, as Loki's does.
-/// - A **repeat** sends refused messages again as they are. A **replay** reads the spool, and a **retry** is the replay
-///   of what was set aside.
+/// - A **repeat** sends refused messages again as they are. A **replay** reads the spool, and an **aside replay**
+///   is the replay of what was set aside.
 /// - A Device gets a **strike** if it is pushed back alone while others are accepted, and is a suspect after three. Any
 ///   other answer makes it a suspect if it comes twice.
 ///
@@ -76,7 +74,7 @@ final class RefusalPolicy {
 
     final MessageKind kind;
 
-    private final Backlog backlog;
+    private final BacklogFacts backlog;
     private final DeviceStandings ofListener;
 
     /// The standings of the Devices that were refused in this backlog. They are kept apart from those of the
@@ -90,7 +88,7 @@ final class RefusalPolicy {
     private long lastDelayNanos;
 
     /// What the policy needs to know of its backlog.
-    interface Backlog {
+    interface BacklogFacts {
         /// Whether messages that come back from a Director go to a spool. False in a replay, without a
         /// spool, and while the spool is full.
         boolean canSpool();
@@ -99,7 +97,7 @@ final class RefusalPolicy {
         /// listener is ending.
         boolean isUrgent();
 
-        /// Whether the backlog retries messages that were set aside, and must drop them if they are refused
+        /// Whether the backlog replays messages that were set aside, and must drop them if they are refused
         /// again, because the spool needs their room.
         boolean isLastTry();
 
@@ -396,7 +394,7 @@ final class RefusalPolicy {
     /// Identifies a Device in a Director's `SyslogExportBackoff`, whichever backlog the Device is in.
     private record Key(DeviceStandings listener, IpAddress device, boolean retry) {}
 
-    RefusalPolicy(MessageKind kind, Backlog backlog, DeviceStandings ofListener) {
+    RefusalPolicy(MessageKind kind, BacklogFacts backlog, DeviceStandings ofListener) {
         this.kind = kind;
         this.backlog = backlog;
         this.ofListener = ofListener;
@@ -409,7 +407,7 @@ final class RefusalPolicy {
         forgetMisreadRefusal(device);
         var standing = standing(device);
         var search = searches.get(device);
-        if (kind.isRetry() || standing.state instanceof Suspect) {
+        if (kind.isAsideReplay() || standing.state instanceof Suspect) {
             return Purpose.SUSPECT;
         }
         if (standing.state instanceof Divided || standing.state instanceof Clear && search != null) {
@@ -423,10 +421,10 @@ final class RefusalPolicy {
     }
 
     /// Makes `device` clear again if its last refusal has turned out to come from a limit, and not from its
-    /// messages. Does nothing in a retry of messages that were set aside.
+    /// messages. Does nothing in an aside replay.
     private void forgetMisreadRefusal(IpAddress device) {
         var last = standing(device).last;
-        if (last != null && last.wasMisread() && !kind.isRetry()) {
+        if (last != null && last.wasMisread() && !kind.isAsideReplay()) {
             clear(device, false, List.of(last.director));
         }
     }
@@ -444,8 +442,9 @@ final class RefusalPolicy {
                                 && !repeats(device));
     }
 
-    /// Returns the most Devices that may share the extra request of `device`. With a spool there is time for
-    /// answers that hide nothing, so the Device goes alone if its Director may hide rejections and is not limited.
+    /// Returns the most Devices that may share the extra request of `device`. Only a divided Device shares one.
+    /// Even that goes alone if the Director's answer to a shared request may not tell of each Device, unless the
+    /// Director is limited or no spool can hold the messages while they wait for so many requests.
     int devicesMax(IpAddress device, Purpose purpose, SyslogExportHistory director, long nowNanos) {
         var standing = standing(device);
         boolean alone = purpose != Purpose.DIVISION
@@ -480,7 +479,7 @@ final class RefusalPolicy {
         var purpose = purposeOf(device, director, nowNanos);
         if (purpose == null
                 || backlog.isLastTry()
-                || !kind.isRetry() && standing(device).waitHasEnded()) {
+                || !kind.isAsideReplay() && standing(device).waitHasEnded()) {
             return false;
         }
         return repeats(device) && director.isWorking(nowNanos)
@@ -701,7 +700,7 @@ final class RefusalPolicy {
             if (request.messages == 1 && !refusal.working && answer.throttles()) {
                 director.onSizeIrrelevant();
             }
-            if (!kind.isRetry() && standing(device).ignores(refusal)) {
+            if (!kind.isAsideReplay() && standing(device).ignores(refusal)) {
                 return repeat(answer, nowNanos);
             }
             int strikesBefore = standing(device).strikes;
@@ -746,7 +745,7 @@ final class RefusalPolicy {
         /// Whether the other Devices pause, so that this Device goes first. They do at its first strike, at most once
         /// in 15 s, because they may only have been quicker at a limit.
         private boolean goesFirstOnce(Refusal refusal, int strikesBefore) {
-            return !kind.isRetry()
+            return !kind.isAsideReplay()
                     && strikesBefore == 0
                     && standing(device).strikes > 0
                     && refusal.answer.mayComeFromLimit()
@@ -766,12 +765,12 @@ final class RefusalPolicy {
             searching = new Searching(search, refusal, !isSearched(device));
             putLimited(searches, device, search);
             search.onFirstMessage(firstStamp);
-            if (kind.isRetry()
+            if (kind.isAsideReplay()
                     && !backlog.isLastTry()
                     && !answer.throttles()
                     && director.backoff.refusesAllWith(answer.code())) {
-                // A search is futile here. It goes on at another Director, or with the next retry.
-                director.backoff.delay(key, SyslogExportTimes.RETRY_WAIT, nowNanos);
+                // A search is futile here. It goes on at another Director, or with the next aside replay.
+                director.backoff.delay(key, SyslogExportTimes.ASIDE_WAIT, nowNanos);
                 return Action.WAIT;
             }
             var step = search.onRefused(refusal, nowNanos);
@@ -815,7 +814,7 @@ final class RefusalPolicy {
                 nanos = SyslogExportTimes.SHORT_WAIT;
             }
             director.backoff.delay(key, answer.waitNanos(nanos, SyslogExportTimes.RETRY_AFTER_MAX), nowNanos);
-            if (!kind.isRetry()) {
+            if (!kind.isAsideReplay()) {
                 director.backoff.onRefused(answer.code(), standing(device).state instanceof Suspect, nowNanos);
             }
             return Action.WAIT;
@@ -886,7 +885,7 @@ final class RefusalPolicy {
         }
 
         void onSetAside(long nowNanos) {
-            if (!kind.isRetry()) {
+            if (!kind.isAsideReplay()) {
                 store(device, new Standing(new Suspect(), false, 1, STRIKES_MAX, standing(device).last));
                 ofListener.onSetAside(device, nowNanos);
             }
@@ -899,11 +898,11 @@ final class RefusalPolicy {
             backOff(cause(), searching().refusal.messages(), nowNanos);
         }
 
-        /// Ends the Device's wait, because some of its messages have left. A retry expects refusals, so it
+        /// Ends the Device's wait, because some of its messages have left. An aside replay expects refusals, so it
         /// also stops counting as delayed.
         private void onProgress() {
             director.backoff.forget(key);
-            firstDelayNanos = kind.isRetry() ? null : firstDelayNanos;
+            firstDelayNanos = kind.isAsideReplay() ? null : firstDelayNanos;
         }
 
         private Searching searching() {
@@ -911,10 +910,10 @@ final class RefusalPolicy {
         }
     }
 
-    /// Records `refusal` for `device`, and moves the Device to its next state. In a retry of messages that were
-    /// set aside, the state stays as it is.
+    /// Records `refusal` for `device`, and moves the Device to its next state. In an aside replay, the
+    /// state stays as it is.
     private void noteRefusal(IpAddress device, Refusal refusal) {
-        if (!kind.isRetry()) {
+        if (!kind.isAsideReplay()) {
             var standing = standing(device);
             if (standing.startsAfresh(refusal)) {
                 standing = standing.with(new Clear());
@@ -936,7 +935,7 @@ final class RefusalPolicy {
 
     private void noteLimit(IpAddress device, int acceptedDevices, int acceptedMessages, long nowNanos) {
         var standing = standing(device);
-        if (!kind.isRetry() && standing.showsLimit(acceptedDevices, acceptedMessages)) {
+        if (!kind.isAsideReplay() && standing.showsLimit(acceptedDevices, acceptedMessages)) {
             var last = Objects.requireNonNull(standing.last);
             if (standing.isRepeatedBy(acceptedDevices, acceptedMessages)) {
                 last.director.onAnswerOfLimit(last.answer.code(), nowNanos);
@@ -997,13 +996,13 @@ final class RefusalPolicy {
     }
 
     boolean repeats(IpAddress device) {
-        return !kind.isRetry() && standing(device).state instanceof Repeating;
+        return !kind.isAsideReplay() && standing(device).state instanceof Repeating;
     }
 
     /// Whether a search runs for the refused messages of `device`. A search can begin when a request of that
-    /// Device alone is refused, and its messages cannot go to a spool. Always true in a retry.
+    /// Device alone is refused, and its messages cannot go to a spool. Always true in an aside replay.
     boolean isSearched(IpAddress device) {
-        return kind.isRetry() || searches.containsKey(device);
+        return kind.isAsideReplay() || searches.containsKey(device);
     }
 
     /// Notes that a refusal, or the wait after one, delays the backlog now; see [#delayedNanos].
@@ -1024,10 +1023,10 @@ final class RefusalPolicy {
         return own == null ? ofListener.of(device) : own;
     }
 
-    /// Saves the standing of `device`, except in a retry. It is always saved for the listener, where a replay finds
-    /// it for spooled messages, and also for this backlog if the refused messages stay here.
+    /// Saves the standing of `device`, except in an aside replay. It is always saved for the listener, where a
+    /// replay finds it for spooled messages, and also for this backlog if the refused messages stay here.
     private void store(IpAddress device, Standing standing) {
-        if (kind.isRetry()) {
+        if (kind.isAsideReplay()) {
             return;
         }
         ofListener.put(device, standing);
@@ -1050,6 +1049,6 @@ final class RefusalPolicy {
     }
 
     private Key keyOf(IpAddress device) {
-        return new Key(ofListener, device, kind.isRetry());
+        return new Key(ofListener, device, kind.isAsideReplay());
     }
 }

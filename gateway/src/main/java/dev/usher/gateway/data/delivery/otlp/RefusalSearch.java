@@ -1,7 +1,5 @@
 package dev.usher.gateway.data.delivery.otlp;
 
-import dev.usher.gateway.data.director.SyslogExportHistory;
-import dev.usher.gateway.data.director.SyslogExportTimes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +24,8 @@ final class RefusalSearch {
     private static final int LIMIT_MAX = 1 << 16;
 
     /// How often a message must be refused while the Director is shown to work, before it is known to be
-    /// refused. It does not apply to a refusal that is expected, as in a retry or right after other messages
-    /// were set aside.
+    /// refused. It does not apply to a refusal that is expected, as in an aside replay or right after other
+    /// messages were set aside.
     private static final int REFUSALS_MIN = 3;
 
     /// The distance between the indexes of successive test messages. It is a prime above the number of messages in
@@ -183,9 +181,9 @@ final class RefusalSearch {
         var trial = state instanceof OnTrial running ? running : new OnTrial(state, nowNanos, 0, 0, false);
         // A drop is final. If a limit has lately given the same answer, each refusal needs new evidence to count.
         boolean needsNewEvidence = !kind.isOnDisk()
-                && director.isAnswerOfLimit(refusal.answer.code(), nowNanos - SyslogExportTimes.SLOW_START);
+                && director.isAnswerOfLimit(refusal.answer.code(), nowNanos - SyslogExportTimes.COOL_DOWN);
         state = needsNewEvidence ? trial : trial.withRefusals(0);
-        boolean expected = !throttled && (isInRow() || kind.isRetry());
+        boolean expected = !throttled && (isInRow() || kind.isAsideReplay());
         if (!kind.isOnDisk() && isTransient(director, nowNanos) || !expected && !hasLasted(trial, refusal, nowNanos)) {
             return Step.WAIT;
         }
@@ -322,7 +320,7 @@ final class RefusalSearch {
             return since != null && acceptedNanos != null && acceptedNanos - since >= 0;
         }
         long nanos = isInRow() ? kind.rowEvidenceNanos() : SyslogExportTimes.EVIDENCE;
-        return kind.isRetry()
+        return kind.isAsideReplay()
                 || since != null && director.hasAcceptedSince(since) && director.isAccepting(nanos, nowNanos);
     }
 
@@ -331,7 +329,7 @@ final class RefusalSearch {
         if (throttled) {
             return Math.max(trialNanos, nowNanos - refusal.sinceNanos) >= SyslogExportTimes.LASTING_LONG
                     || trial.testAccepted
-                    || kind.isRetry();
+                    || kind.isAsideReplay();
         }
         if (isTransient(refusal.director, nowNanos)) {
             return trialNanos >= SyslogExportTimes.LASTING_LONG;
@@ -342,8 +340,8 @@ final class RefusalSearch {
                         && hasEvidence(deviceRefused, refusal.director, nowNanos);
     }
 
-    /// Whether the search has held up a replay for so long that whole refused requests are set aside. A retry then
-    /// finishes the search.
+    /// Whether the search has held up a replay for so long that whole refused requests are set aside. An aside
+    /// replay then finishes the search.
     private boolean isOverdue(SyslogExportHistory director, long nowNanos) {
         return kind.equals(MessageKind.REPLAYED)
                 && firstAsideNanos != null

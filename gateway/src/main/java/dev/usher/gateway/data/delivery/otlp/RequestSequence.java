@@ -6,7 +6,6 @@ import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.SyslogExportHistory;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +54,7 @@ abstract class RequestSequence {
         this.callbacks = callbacks;
         this.target = target;
         this.endpoint = target.endpoint();
-        this.history = endpoint.exports;
+        this.history = SyslogExportHistory.of(endpoint);
         all.items().forEach(item -> shares.add(item.share()));
         shares.forEach(share -> share.sequences.add(this));
     }
@@ -152,7 +151,7 @@ abstract class RequestSequence {
             return;
         }
         var any = shares.iterator().next();
-        if (!any.devices.policy.kind.isRetry() && (merged == null || merged.reports(this))) {
+        if (!any.devices.policy.kind.isAsideReplay() && (merged == null || merged.reports(this))) {
             boolean blamed = target.suspect()
                     && sent.onlyDevice != null
                     && any.devices.policy.blames(
@@ -191,7 +190,7 @@ abstract class RequestSequence {
     /// Returns the export histories of all Directors in rotation.
     final List<SyslogExportHistory> histories() {
         return target.directors().selectable().stream()
-                .map(each -> each.exports)
+                .map(SyslogExportHistory::of)
                 .toList();
     }
 

@@ -3,9 +3,9 @@ package dev.usher.gateway.data.delivery.otlp;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.otlp.SyslogExportBudget.Purpose;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.SyslogExportBudget.Purpose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +33,7 @@ final class SyslogExport {
     final SyslogExportGroup group;
 
     private final EndpointHealth endpoint;
+    private final SyslogExportHistory history;
     private final SyslogExportCallbacks callbacks;
     private final DirectorSelector directors;
 
@@ -50,6 +51,7 @@ final class SyslogExport {
             SyslogExportPart part, RefusalPolicy policy, IpAddress device, Purpose purpose, int devicesMax) {}
 
     SyslogExport(EndpointHealth endpoint, SyslogExportCallbacks callbacks, SyslogExportGroup group) {
+        this.history = SyslogExportHistory.of(endpoint);
         this.endpoint = endpoint;
         this.callbacks = callbacks;
         this.directors = callbacks.directors().copy();
@@ -136,7 +138,7 @@ final class SyslogExport {
 
     private void startExtra(RequestSequence requests) {
         requests.start(() -> {
-            endpoint.exports.budget.release();
+            history.budget.release();
             onSequenceEnded();
         });
     }
@@ -149,7 +151,7 @@ final class SyslogExport {
         // The policy is asked only once for each Device, as another event loop may change the answer.
         var known = new HashMap<IpAddress, Optional<Purpose>>();
         Function<IpAddress, Optional<Purpose>> ask =
-                device -> Optional.ofNullable(policy.purposeOf(device, endpoint.exports, nowNanos));
+                device -> Optional.ofNullable(policy.purposeOf(device, history, nowNanos));
         Predicate<IpAddress> apart =
                 device -> known.computeIfAbsent(device, ask).isPresent();
         var alone = new LinkedHashMap<IpAddress, SyslogExportPart>();
@@ -162,10 +164,10 @@ final class SyslogExport {
         share.hasDevicesApart = !alone.isEmpty() && known.size() > 1;
         var due = new ArrayList<Apart>();
         alone.forEach((device, part) -> {
-            if (!policy.isHeldBack(device, endpoint.exports, nowNanos)) {
+            if (!policy.isHeldBack(device, history, nowNanos)) {
                 var purpose = known.computeIfAbsent(device, ask).orElseThrow();
                 due.add(new Apart(
-                        part, policy, device, purpose, policy.devicesMax(device, purpose, endpoint.exports, nowNanos)));
+                        part, policy, device, purpose, policy.devicesMax(device, purpose, history, nowNanos)));
             }
         });
         return due;
@@ -185,12 +187,12 @@ final class SyslogExport {
             var first = due.get(index);
             var together = due.subList(index, index + Math.min(due.size() - index, first.devicesMax));
             index += together.size();
-            if (endpoint.exports.tryAcquireExtra(first.purpose, nowNanos)) {
+            if (history.tryAcquireExtra(first.purpose, nowNanos)) {
                 requests.add(requestOf(together));
                 continue;
             }
             for (var each : together) {
-                if (!each.policy.waitsForPermit(each.device, each.purpose, endpoint.exports, nowNanos)) {
+                if (!each.policy.waitsForPermit(each.device, each.purpose, history, nowNanos)) {
                     full.addAll(each.part);
                 }
             }
@@ -200,9 +202,9 @@ final class SyslogExport {
 
     private RequestSequence requestOf(List<Apart> together) {
         var first = together.getFirst();
-        boolean outage = endpoint.exports.backoff.outageNanos(callbacks.nowNanos()) > 0;
+        boolean outage = history.backoff.outageNanos(callbacks.nowNanos()) > 0;
         if (together.size() == 1) {
-            boolean suspect = first.policy.kind.isRetry() || first.policy.isSearched(first.device) && !outage;
+            boolean suspect = first.policy.kind.isAsideReplay() || first.policy.isSearched(first.device) && !outage;
             return new DeviceRequests(first.part, callbacks, target(suspect));
         }
         var part = new SyslogExportPart();

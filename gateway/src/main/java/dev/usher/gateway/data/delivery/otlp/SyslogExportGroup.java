@@ -48,7 +48,8 @@ final class SyslogExportGroup {
             int messages = gatheredMessages + batch.messages;
             if (started
                     || gatheredMessages > 1
-                            && !endpoint.exports.takes(bytes, messages, resourceBytes, share.callbacks.nowNanos())) {
+                            && !SyslogExportHistory.of(endpoint)
+                                    .takes(bytes, messages, resourceBytes, share.callbacks.nowNanos())) {
                 start();
                 return null;
             }

@@ -4,7 +4,6 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.SyslogExportTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -6,9 +6,9 @@ import dev.usher.gateway.data.delivery.spool.QueueName;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import java.util.List;
 
-/// The rules for replaying messages that were set aside. Such a replay is a *retry*, and moves what it does not deliver
-/// to the next level. If waiting messages need the room, it is the *last try*, and drops what stays refused; see
-/// [AsideSchedule]. *Confined to one event loop.*
+/// The rules for replaying messages that were set aside. Such a replay is an *aside replay*, and moves what it does
+/// not deliver to the next level. If waiting messages need the room, it is the *last try*, and drops what stays
+/// refused; see [AsideSchedule]. *Confined to one event loop.*
 final class AsideQueueRules extends QueueRules {
     private final QueueName.Aside name;
 
@@ -38,10 +38,10 @@ final class AsideQueueRules extends QueueRules {
     }
 
     /// Whether the messages of `device` move to the next level: if they hold up the replay, if the listener ends,
-    /// or if an operator has asked for the retry of other Devices only.
+    /// or if an operator has asked for the aside replay of other Devices only.
     @Override
     boolean isMoveDue(IpAddress device, SyslogBacklog backlog, boolean full, boolean finishing) {
-        return holdsUpReplay(device, backlog, full, finishing) || finishing || !asideSchedule.isRetried(queue, device);
+        return holdsUpReplay(device, backlog, full, finishing) || finishing || !asideSchedule.isReplayed(queue, device);
     }
 
     @Override

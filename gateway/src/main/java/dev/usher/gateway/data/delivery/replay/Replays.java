@@ -54,7 +54,7 @@ public final class Replays {
         if (queue.undeliveredMessages() == 0 || queue.replaySuspended || !queue.replayPermit.tryAcquire()) {
             return false;
         }
-        boolean due = !queue.id.isAside() || spool.aside.tryBeginRetry(queue);
+        boolean due = !queue.id.isAside() || spool.aside.tryBeginReplay(queue);
         if (!due) {
             queue.replayPermit.release();
         }
@@ -77,12 +77,12 @@ public final class Replays {
         if (replay.isSuspensionDue()) {
             end(queue);
         } else if (replay.isIdle() && (stopped || queue.undeliveredMessages() == 0)) {
-            spool.aside.endRetry(queue, !finishing && !spool.aside.needsRoom());
+            spool.aside.endReplay(queue, !finishing && !spool.aside.needsRoom());
             end(queue);
         } else if (finishing && replay.isStuck()) {
             end(queue);
         } else if (queue.id.isAside()) {
-            checkRetry(replay, queue);
+            checkAsideReplay(replay, queue);
         } else {
             replay.check();
             var origin = replay.blockedOrigin();
@@ -90,9 +90,9 @@ public final class Replays {
         }
     }
 
-    /// Advances the retry of messages that were set aside. If waiting messages need room that the retry does not
-    /// free, it ends the retry, and drops the queue's oldest segment if that is the one to give way.
-    private void checkRetry(Replay replay, SpoolQueue queue) {
+    /// Advances the aside replay. If waiting messages need room that the aside replay does not
+    /// free, it ends the aside replay, and drops the queue's oldest segment if that is the one to give way.
+    private void checkAsideReplay(Replay replay, SpoolQueue queue) {
         if (spool.aside.givesWay(queue) && replay.freesNoRoom()) {
             replay.close();
             queue.evictOldest(() -> spool.aside.givesWay(queue));
@@ -100,7 +100,8 @@ public final class Replays {
         } else if (spool.aside.needsRoom() && replay.freesNoRoom()) {
             end(queue);
         } else {
-            // A retry leaves what is set aside meanwhile to the next one, and makes way for that of older messages.
+            // An aside replay leaves what is set aside meanwhile to the next one, and makes way for that of older
+            // messages.
             if (replay.reader.hasReachedEnd()
                     || (spool.aside.isLastTry(queue) || spool.aside.needsRoom()) && !spool.aside.givesWay(queue)) {
                 replay.reader.stop();
@@ -125,7 +126,7 @@ public final class Replays {
         if (ended != null) {
             ended.close();
             queue.blocked = null;
-            spool.aside.endRetry(queue, false);
+            spool.aside.endReplay(queue, false);
             queue.replayPermit.release();
         }
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// to messages that wait for delivery. *Thread-safe:* one monitor.
 public final class AsideSchedule {
 
-    /// The wait before a retry, for each level of the queues that are aside, from level 1 on.
+    /// The wait before a replay, for each level of the queues that are aside, from level 1 on.
     private static final List<Duration> INTERVALS = List.of(
             Duration.ofSeconds(30),
             Duration.ofMinutes(4),
@@ -34,18 +34,18 @@ public final class AsideSchedule {
     private final Collection<SpoolQueue> queues;
     private final Ticker ticker;
 
-    /// When the next retry of each queue is due. It has only those queues that are aside and have messages.
+    /// When the next replay of each queue is due. It has only those queues that are aside and have messages.
     private final Map<SpoolQueue, Long> dueNanos = new LinkedHashMap<>();
 
-    /// The queue that is being retried, by its target. A target has at most one, or two levels would pass messages
+    /// The queue that is being replayed, by its target. A target has at most one, or two levels would pass messages
     /// back and forth.
-    private final Map<String, SpoolQueue> retried = new HashMap<>();
+    private final Map<String, SpoolQueue> replayed = new HashMap<>();
 
-    /// The queues whose running retry is their last try, because waiting messages have needed their room since it
+    /// The queues whose running replay is their last try, because waiting messages have needed their room since it
     /// began.
     private final Set<SpoolQueue> lastTries = new HashSet<>();
 
-    /// The Devices for which an operator has asked for a retry, by queue. It has only the queues that are due for
+    /// The Devices for which an operator has asked for a replay, by queue. It has only the queues that are due for
     /// no other reason.
     private final Map<SpoolQueue, Set<IpAddress>> requested = new HashMap<>();
 
@@ -62,9 +62,9 @@ public final class AsideSchedule {
         this.writableNanos = ticker.nanos();
     }
 
-    /// Claims the retry of `queue` if it is next, and returns whether the caller is to replay it now, until
-    /// [#endRetry]. Higher levels are older, and go first.
-    public synchronized boolean tryBeginRetry(SpoolQueue queue) {
+    /// Claims the replay of `queue` if it is next, and returns whether the caller is to replay it now, until
+    /// [#endReplay]. Higher levels are older, and go first.
+    public synchronized boolean tryBeginReplay(SpoolQueue queue) {
         var target = queue.id.target();
         boolean isNext = givingWay != null
                 ? givesWay(queue)
@@ -73,7 +73,7 @@ public final class AsideSchedule {
                                 .noneMatch(other -> isDue(other)
                                         && other.id.target().equals(target)
                                         && QueueName.oldestFirst().compare(other.id, queue.id) < 0);
-        return isNext && retried.putIfAbsent(target, queue) == null;
+        return isNext && replayed.putIfAbsent(target, queue) == null;
     }
 
     private boolean isDue(SpoolQueue queue) {
@@ -81,26 +81,26 @@ public final class AsideSchedule {
         return due != null && ticker.nanos() - due >= 0;
     }
 
-    /// Ends the running retry of `queue`, if there is one. After a complete retry that was no last try, the queue
+    /// Ends the running replay of `queue`, if there is one. After a complete replay that was no last try, the queue
     /// is no longer due.
     ///
     /// @param complete whether each message has had its try
-    public synchronized void endRetry(SpoolQueue queue, boolean complete) {
+    public synchronized void endReplay(SpoolQueue queue, boolean complete) {
         boolean wasLastTry = lastTries.remove(queue);
-        if (retried.remove(queue.id.target(), queue) && complete && !wasLastTry) {
+        if (replayed.remove(queue.id.target(), queue) && complete && !wasLastTry) {
             dueNanos.remove(queue);
             requested.remove(queue);
         }
     }
 
-    /// Makes the retry of all messages that are aside due now.
-    public synchronized void retryNow() {
+    /// Makes the replay of all messages that are aside due now.
+    public synchronized void replayNow() {
         requested.clear();
         dueNanos.replaceAll((_, _) -> ticker.nanos());
     }
 
-    /// Makes the retry of one Device's messages that are aside due now.
-    public synchronized void retryNow(IpAddress source) {
+    /// Makes the replay of one Device's messages that are aside due now.
+    public synchronized void replayNow(IpAddress source) {
         for (var queue : dueNanos.keySet()) {
             if (!isDue(queue) || requested.containsKey(queue)) {
                 requested.computeIfAbsent(queue, _ -> new HashSet<>()).add(source);
@@ -109,9 +109,9 @@ public final class AsideSchedule {
         dueNanos.replaceAll((_, _) -> ticker.nanos());
     }
 
-    /// Whether the retry of `queue` is to send the messages of `source`. If an operator has asked only for other
+    /// Whether the replay of `queue` is to send the messages of `source`. If an operator has asked only for other
     /// Devices, it moves them on unsent.
-    public synchronized boolean isRetried(SpoolQueue queue, IpAddress source) {
+    public synchronized boolean isReplayed(SpoolQueue queue, IpAddress source) {
         var sources = requested.get(queue);
         return sources == null || sources.contains(source) || isLastTry(queue);
     }
@@ -126,7 +126,7 @@ public final class AsideSchedule {
         return queue.equals(givingWay);
     }
 
-    /// Whether the running retry of `queue` is its last try, which drops what stays refused. A retry becomes one
+    /// Whether the running replay of `queue` is its last try, which drops what stays refused. A replay becomes one
     /// when waiting messages need the queue's room, and reads on only while they do.
     public synchronized boolean isLastTry(SpoolQueue queue) {
         if (givesWay(queue)) {
@@ -179,8 +179,8 @@ public final class AsideSchedule {
         long usedBytes = space.occupiedBytes() - space.lentBytes();
         for (var queue : candidates) {
             asideBytes += queue.segments.bytes();
-            // A retry that only moves messages on is about to free what it has moved.
-            usedBytes -= retried.containsValue(queue) && !lastTries.contains(queue)
+            // A replay that only moves messages on is about to free what it has moved.
+            usedBytes -= replayed.containsValue(queue) && !lastTries.contains(queue)
                     ? first(queue).confirmedBytes()
                     : 0;
         }

@@ -52,13 +52,13 @@ public sealed interface QueueName {
     /// Names a queue of messages that were set aside because they stay refused. Later messages do not wait for
     /// them.
     ///
-    /// @param level the level from 1 to 5; the [AsideSchedule] retries a higher level more rarely
+    /// @param level the level from 1 to 5; the [AsideSchedule] replays a higher level more rarely
     record Aside(String target, int level) implements QueueName {
         private static final int LEVEL_MAX = 5;
         private static final Pattern FOLDER = Pattern.compile("([^+]+)\\+aside-([1-5])");
 
         /// Returns the queue of the next level, and level 4 after level 5. The last two levels take turns,
-        /// as a retry always moves what stays refused to another queue.
+        /// as an aside replay always moves what stays refused to another queue.
         @Override
         public Aside nextAside() {
             return new Aside(target, level == LEVEL_MAX ? LEVEL_MAX - 1 : level + 1);

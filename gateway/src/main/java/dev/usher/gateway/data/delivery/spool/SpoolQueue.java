@@ -85,7 +85,7 @@ public final class SpoolQueue {
 
     private long rewindsDone;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0, true, false);
+    private volatile Published backlog = new Published(0, 0, false, ArrivalSpan.NONE, 0, 0, true, false);
 
     /// How many of the appended messages had been read at the last time that a read found no more.
     private volatile long readToEnd;
@@ -110,7 +110,7 @@ public final class SpoolQueue {
     /// @param delivered how many of the appended messages can no longer be overtaken
     /// @param adopted the number of undelivered messages of earlier processes
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
-    private record Backlog(
+    private record Published(
             long delivered,
             long adopted,
             boolean blocked,
@@ -276,7 +276,7 @@ public final class SpoolQueue {
 
     /// Returns 1 while a rewind is requested but not done, and else 0. That one message stands for those that the
     /// rewind brings back, until the spool's thread has counted them.
-    private int rewinding(Backlog now) {
+    private int rewinding(Published now) {
         return rewindsRequested.get() > now.rewinds ? 1 : 0;
     }
 
@@ -486,7 +486,7 @@ public final class SpoolQueue {
                 oldest = Math.min(oldest, segment.oldestMillis + steppedMillis - segment.steppedMillis);
             }
         }
-        backlog = new Backlog(
+        backlog = new Published(
                 stored - own,
                 adopted,
                 segments.firstAwaited != null,

@@ -64,9 +64,9 @@ final class SpoolRequests {
             return;
         }
         if (request.source() == null) {
-            aside.retryNow();
+            aside.replayNow();
         } else {
-            aside.retryNow(request.source());
+            aside.replayNow(request.source());
         }
         end(State.DONE);
     }

@@ -9,7 +9,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.MessageShape;
 import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.udp.DatagramBacklogs;
-import dev.usher.gateway.data.delivery.udp.SharedConnections;
+import dev.usher.gateway.data.delivery.udp.SourceBacklogs;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
 import io.netty.buffer.ByteBuf;
@@ -18,14 +18,14 @@ import io.netty.buffer.UnpooledHeapByteBuf;
 
 /// Frames the datagrams of one route as syslog messages, for `director_protocol: tcp`. *Confined to one event loop.*
 final class TcpDatagramSink implements SharedSinks, DatagramSink {
-    private final SharedConnections connections;
+    private final SourceBacklogs sources;
     private final DirectorSelector directors;
-    private final SharedConnections.Writer writer;
+    private final SourceBacklogs.Writer writer;
     private final ByteBuf message =
             new UnpooledHeapByteBuf(UnpooledByteBufAllocator.DEFAULT, 0, DatagramWriter.DATAGRAM_BYTES_MAX);
 
     TcpDatagramSink(DatagramBacklogs backlogs, SyslogSettings settings, UpstreamCallbacks upstream) {
-        this.connections = new SharedConnections(backlogs, settings, upstream);
+        this.sources = new SourceBacklogs(backlogs, settings, upstream);
         this.directors = upstream.directors();
         var frames = new SyslogFrameWriter(null, settings);
         this.writer = (queue, followingBytes) ->
@@ -40,7 +40,7 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
     @Override
     public boolean offer(ByteBuf datagram, int length, DatagramSource source, DatagramSink.Content content) {
         content.write(datagram, message.clear().ensureWritable(length));
-        return connections.append(source.origin(), length, MessageShape.of(message, 0, message.writerIndex()), writer);
+        return sources.append(source.origin(), length, MessageShape.of(message, 0, message.writerIndex()), writer);
     }
 
     @Override
@@ -50,22 +50,22 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
 
     @Override
     public void requestConfirmations() {
-        connections.requestConfirmations();
+        sources.requestConfirmations();
     }
 
     @Override
     public void check() {
-        connections.runPeriodicTasks();
+        sources.runPeriodicTasks();
     }
 
     @Override
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
-        return connections.cut(director, cause);
+        return sources.cut(director, cause);
     }
 
     @Override
     public int inFlight() {
-        return connections.inFlight();
+        return sources.inFlight();
     }
 
     @Override
@@ -75,11 +75,11 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
 
     @Override
     public void close(RejectionCause cause) {
-        connections.close();
+        sources.close();
     }
 
     @Override
     public void measure(BacklogGauge gauge) {
-        connections.measure(gauge);
+        sources.measure(gauge);
     }
 }

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.otlp.RefusalPolicy.Action;
-import dev.usher.gateway.data.director.SyslogExportBudget.Purpose;
-import dev.usher.gateway.data.director.SyslogExportHistory;
+import dev.usher.gateway.data.delivery.otlp.SyslogExportBudget.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Gives the policy and its search sequences of answers, without a gateway.
-class RefusalPolicyTest implements RefusalPolicy.Backlog {
+class RefusalPolicyTest implements RefusalPolicy.BacklogFacts {
     private static final long SECOND = 1_000_000_000;
     private static final IpAddress FIRST = IpAddress.v4(0);
     private static final RefusalPolicy.Later FURTHER = new RefusalPolicy.Later(5, false, false, null);

@@ -77,7 +77,7 @@ class DeliverySim {
             delivery.SpoolOverflow.mustSpool,          0, given up without a reason
             delivery.SpoolOverflow.forceSpool,         0, given up without a reason
             delivery.tcp.DirectorConnection.addToWindow,   0, too many duplicates
-            delivery.udp.SharedConnections$Lane.followsAnother, 0, overtaken
+            delivery.udp.SourceBacklogs$Outlet.followsAnother, 0, overtaken
             delivery.queue.SyslogBacklog.isHeldUp,           0, waits only in memory
             delivery.queue.MessageShape.hasPriority,         1, shares a connection
             delivery.tcp.CloseMachine.resetsNormally,      0, sent again without a reason
@@ -86,7 +86,7 @@ class DeliverySim {
             delivery.spool.SpoolBatch.sentBefore,      0, duplicates are not counted
             delivery.queue.MessageQueue.onRefused,     0, duplicates are not counted
             delivery.otlp.BacklogDevices.trySetAside,  0, delayed by
-            director.SyslogExportBackoff.delay,              0, too many requests in an outage
+            delivery.otlp.SyslogExportBackoff.delay,              0, too many requests in an outage
             delivery.otlp.RefusalSearch.hasEvidence,   1, set aside in an outage
             delivery.otlp.LogExporter$Answer.throttles, 0, set aside although only throttled
             delivery.replay.SyslogReplay.canAbort,     1, given up without a reason
@@ -94,7 +94,7 @@ class DeliverySim {
             delivery.replay.MessageMoves.isDue,        0, delayed by another Device
             delivery.replay.QueueRules.isBehind,       0, overtaken
             delivery.replay.MessageMoves.lacksRoom,    1, given up without a reason
-            director.SyslogExportBackoff.isPaused,           0, too many requests in an outage
+            delivery.otlp.SyslogExportBackoff.isPaused,           0, too many requests in an outage
             delivery.spool.SpoolSync.start,            0, lost uncounted
             """)
     void findsABrokenRule(String method, long result, String violation) throws ReflectiveOperationException {

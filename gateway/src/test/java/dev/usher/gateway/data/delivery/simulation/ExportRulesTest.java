@@ -24,15 +24,15 @@ class ExportRulesTest {
         delivery.otlp.RefusalSearch.testsWithNewest,  0, newMessagesPassABacklogThatIsTooOld 1 10000
         delivery.otlp.OtlpTransfers.admitsNext,        1, aRequestSpansMuchLessThanAnHour
         delivery.otlp.RequestSequence.onTimeout,       0, aLineThatGetsNoAnswerIsSetAsideInTheEnd
-        director.SyslogExportBudget.onShortage,              0, newDevicesDoNotWaitLongForRequestsOfTheirOwn
+        delivery.otlp.SyslogExportBudget.onShortage,              0, newDevicesDoNotWaitLongForRequestsOfTheirOwn
         delivery.otlp.RefusalPolicy.waitsForPermit,     0, withASpoolManyDevicesWaitForAnAnswerThatHidesNothing
         delivery.otlp.RefusalPolicy.onUnanswered,      0, aLineThatGetsNoAnswerHoldsUpNoOtherDevice
         delivery.otlp.SyslogExportShare.blocksReplay,  0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
         delivery.otlp.BacklogDevices.onOvertaken,      0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
         delivery.otlp.RefusalPolicy.wasUnansweredAlone, 0, fourDevicesThatGetNoAnswerLeaveRoomForTheOthers
         delivery.otlp.DeviceStandings.wasLatelySetAside, 0, aDeviceThatKeepsSendingBadLinesSpoilsNoFurtherSharedRequests
-        director.SyslogExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0
-        director.SyslogExportBackoff.refusesAllWith,         0, aRetrySearchesAtTheDirectorThatWorks
+        delivery.otlp.SyslogExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0
+        delivery.otlp.SyslogExportBackoff.refusesAllWith,         0, aRetrySearchesAtTheDirectorThatWorks
         delivery.SpoolOverflow.wasMoved, 0, aThrottledDeviceThatFillsTheSpoolNeitherGivesWayNorStopsTheOthers UDP_TO_TCP
         """)
     void eachRuleForRefusalsIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
@@ -41,7 +41,7 @@ class ExportRulesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        director.SyslogExportBudget.holdsBack,                0, devicesShareTheFewRequests TCP 0 8 0
+        delivery.otlp.SyslogExportBudget.holdsBack,                0, devicesShareTheFewRequests TCP 0 8 0
         delivery.otlp.RefusalPolicy$Refusal.suggestsOverload, 0, mostMessagesArriveWithinAMinute 503 4300
         delivery.otlp.RefusalPolicy$Standing.mayRepeat, 0, mostMessagesArriveWithinAMinute 503 12300
         delivery.otlp.RefusalPolicy$Attempt.goesFirstOnce, 0, mostMessagesArriveWithinAMinute 429 1000
@@ -68,21 +68,21 @@ class ExportRulesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        director.SyslogExportBudget.tryAcquire,         1, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
-        director.SyslogExportBudget.isLimited,          0, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
-        director.SyslogExportHistory.onThrottledForGood, 0, aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch TCP 200 true 20000
+        delivery.otlp.SyslogExportBudget.tryAcquire,         1, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
+        delivery.otlp.SyslogExportBudget.isLimited,          0, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
+        delivery.otlp.SyslogExportHistory.onThrottledForGood, 0, aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch TCP 200 true 20000
         delivery.otlp.RefusalPolicy$Standing.ignores, 0, aBadLineAtATightLimitDelaysTheOthersLittle UDP_TO_TCP 429 2
-        director.SyslogExportHistory.onSizeIrrelevant,  0, oneSchedule 432
-        director.SyslogExportBudget.onPushedBackAlone,  0, oneSchedule 88
+        delivery.otlp.SyslogExportHistory.onSizeIrrelevant,  0, oneSchedule 432
+        delivery.otlp.SyslogExportBudget.onPushedBackAlone,  0, oneSchedule 88
         delivery.otlp.RefusalPolicy.devicesMax,   1, oneBadLineCausesNoRequestOfEachDevice
         delivery.otlp.RefusalPolicy$Standing.isWorthRepeating, 0, oneRefusalCausesNoRequestOfEachDevice 429 0
         delivery.otlp.RefusalPolicy$Standing.repeatMayHide, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
         delivery.otlp.RefusalPolicy$Standing.strikesOf, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
-        director.SyslogExportBackoff.lacksTry,          0, aLimitThatCountsRefusedRequestsLocksNothingOut WEIGHTED_WINDOW 20 10 50 429 200 50000
-        director.SyslogExportBudget.onLockoutEnded,     0, theFirstAcceptanceAfterPushBacksBringsNoBurst 503 75
-        director.SyslogExportBudget.slowStartGapNanos,  0, theFirstAcceptanceAfterPushBacksBringsNoBurst 429 15
+        delivery.otlp.SyslogExportBackoff.lacksTry,          0, aLimitThatCountsRefusedRequestsLocksNothingOut WEIGHTED_WINDOW 20 10 50 429 200 50000
+        delivery.otlp.SyslogExportBudget.onBanEnded,     0, theFirstAcceptanceAfterPushBacksBringsNoBurst 503 75
+        delivery.otlp.SyslogExportBudget.coolDownGapNanos,  0, theFirstAcceptanceAfterPushBacksBringsNoBurst 429 15
         delivery.otlp.RefusalPolicy$Refusal.followsNoAcceptance, 0, theRateOfAllRequestsFallsWhileADirectorPushesBackOnEverything TCP 1000 true 503 204
-        director.SyslogExportHistory.isAnswerOfLimit,   0, aLimitMayAnswerWithAnyStatus 17 403
+        delivery.otlp.SyslogExportHistory.isAnswerOfLimit,   0, aLimitMayAnswerWithAnyStatus 17 403
         delivery.otlp.RefusalPolicy$Refusal.wasMisread, 0, aLimitMayAnswerWithAnyStatus 41 404
         delivery.otlp.RefusalPolicy$Standing.startsAfresh, 0, oneSchedule 123
         delivery.otlp.RefusalPolicy$Standing.waitHasEnded, 0, oneSchedule 123

@@ -359,7 +359,7 @@ class LimitedDirectorSim {
     }
 
     @Test
-    void aSlowStartHoldsUpNoLargeBatchesAndEnds() {
+    void aCoolDownHoldsUpNoLargeBatchesAndEnds() {
         var fleet = new Fleet(Transport.TCP, 100, 10, 1, false);
         var run = sendIntoPushBacks(fleet, 429, 200, 40);
         run.status = _ -> 200;

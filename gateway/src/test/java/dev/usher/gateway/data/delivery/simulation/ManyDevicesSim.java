@@ -103,7 +103,7 @@ class ManyDevicesSim {
 
         run.status = _ -> 200;
         run.pass(50);
-        Objects.requireNonNull(run.gateway.spool()).aside.retryNow();
+        Objects.requireNonNull(run.gateway.spool()).aside.replayNow();
         run.pass(30);
 
         assertThat(run.ledger().confirmed()).isEqualTo(run.ledger().received());

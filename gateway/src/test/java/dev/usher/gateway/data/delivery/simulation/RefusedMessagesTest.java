@@ -411,7 +411,7 @@ class RefusedMessagesTest {
         assertThat(run.requests).map(each -> each.millis() / 60_000).containsExactly(0L, 4L, 19L);
 
         run.bad.clear();
-        Objects.requireNonNull(run.gateway.spool()).aside.retryNow();
+        Objects.requireNonNull(run.gateway.spool()).aside.replayNow();
         run.pass(1);
         run.assertValidArrived();
         assertThat(run.ledger().spooled()).isZero();

@@ -174,11 +174,11 @@ class SpoolRequestsIT {
 
         submit(Action.RETRY, BAD);
 
-        assertThat(spool.aside.tryBeginRetry(queue)).isTrue();
-        assertThat(spool.aside.isRetried(queue, BAD)).isTrue();
-        assertThat(spool.aside.isRetried(queue, GOOD)).isFalse();
-        spool.aside.endRetry(queue, true);
-        assertThat(spool.aside.isRetried(queue, GOOD)).isTrue();
+        assertThat(spool.aside.tryBeginReplay(queue)).isTrue();
+        assertThat(spool.aside.isReplayed(queue, BAD)).isTrue();
+        assertThat(spool.aside.isReplayed(queue, GOOD)).isFalse();
+        spool.aside.endReplay(queue, true);
+        assertThat(spool.aside.isReplayed(queue, GOOD)).isTrue();
     }
 
     @Test

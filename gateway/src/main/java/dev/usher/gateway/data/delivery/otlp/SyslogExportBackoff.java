@@ -1,7 +1,7 @@
-package dev.usher.gateway.data.director;
+package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.HashKeys;
-import dev.usher.gateway.data.director.SyslogExportBudget.Purpose;
+import dev.usher.gateway.data.delivery.otlp.SyslogExportBudget.Purpose;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.SequencedMap;
 /// While the endpoint accepts nothing, it has pauses that grow. In each pause, up to 64 of the refused Devices have one
 /// try, in turns. If the endpoint pushes back, the number of tries halves with each pause, because a limit may count
 /// the requests that it refuses. *Thread-safe:* one monitor.
-public final class SyslogExportBackoff {
+final class SyslogExportBackoff {
 
     private static final int DOUBLINGS_MAX = 5;
     private static final int REFUSALS_OF_OUTAGE = 3;
@@ -83,7 +83,7 @@ public final class SyslogExportBackoff {
     /// one is running.
     ///
     /// @param expected whether the request's Device is known to be refused, so that other messages may well pass
-    public synchronized void onRefused(String answer, boolean expected, long nowNanos) {
+    synchronized void onRefused(String answer, boolean expected, long nowNanos) {
         lastAnswer = expected ? lastAnswer : answer;
         refusalsInARow = Math.min(refusalsInARow + 1, REFUSALS_OF_OUTAGE);
         if (refusalsInARow == REFUSALS_OF_OUTAGE && !isPaused(nowNanos)) {
@@ -106,32 +106,32 @@ public final class SyslogExportBackoff {
         pauseEndNanos = nowNanos + nanos - Math.floorMod(HashKeys.mix(nowNanos), nanos / 10);
     }
 
-    public synchronized boolean isPaused(long nowNanos) {
+    synchronized boolean isPaused(long nowNanos) {
         return pauses > 0 && nowNanos - pauseEndNanos < 0;
     }
 
     /// How long the present pause still lasts; 0 if there is none.
-    public synchronized long pauseLeftNanos(long nowNanos) {
+    synchronized long pauseLeftNanos(long nowNanos) {
         return isPaused(nowNanos) ? pauseEndNanos - nowNanos : 0;
     }
 
     /// Whether the endpoint is in an outage in which it gives `answer` to everything, so that the answer says
     /// nothing of its request.
-    public synchronized boolean refusesAllWith(String answer) {
+    synchronized boolean refusesAllWith(String answer) {
         return pauses > 0 && answer.equals(lastAnswer);
     }
 
-    public synchronized boolean isOutage() {
+    synchronized boolean isOutage() {
         return pauses > 0;
     }
 
     /// Returns how long the endpoint has refused everything; negative if it does not.
-    public synchronized long outageNanos(long nowNanos) {
+    synchronized long outageNanos(long nowNanos) {
         return pauses > 0 ? nowNanos - outageNanos : -1;
     }
 
     /// Records a refusal of `device`, and makes that Device wait for at least `nanos`.
-    public synchronized void delay(Object device, long nanos, long nowNanos) {
+    synchronized void delay(Object device, long nanos, long nowNanos) {
         devices.putLast(device, new Refused(refusedSince(device, nowNanos), nowNanos, nowNanos + nanos));
         if (devices.size() > DEVICES_MAX) {
             devices.pollFirstEntry();
@@ -140,32 +140,32 @@ public final class SyslogExportBackoff {
 
     /// Returns a wait for `device` that equals the time for which it has been refused, from 1 s to 30 s. So the
     /// wait doubles while the Device stays refused.
-    public long growingDelay(Object device, long nowNanos) {
+    long growingDelay(Object device, long nowNanos) {
         return Math.clamp(
                 nowNanos - refusedSince(device, nowNanos), SyslogExportTimes.WAIT, SyslogExportTimes.WAIT_MAX);
     }
 
     /// Returns since when the endpoint has kept refusing `device`, or `nowNanos` if it has not refused that Device
     /// lately.
-    public synchronized long refusedSince(Object device, long nowNanos) {
+    synchronized long refusedSince(Object device, long nowNanos) {
         var refused = devices.get(device);
         return refused == null || nowNanos - refused.untilNanos > 2 * SyslogExportTimes.WAIT_MAX
                 ? nowNanos
                 : refused.firstNanos;
     }
 
-    public synchronized void forget(Object device) {
+    synchronized void forget(Object device) {
         devices.remove(device);
     }
 
     /// Whether the wait that [#delay] has set for `device` is still running.
-    public synchronized boolean delays(Object device, long nowNanos) {
+    synchronized boolean delays(Object device, long nowNanos) {
         var refused = devices.get(device);
         return refused != null && nowNanos - refused.untilNanos < 0;
     }
 
     /// Whether a refused Device waits, for its own delay or for its turn in an outage.
-    public synchronized boolean holdsBack(Object device, Purpose purpose, long nowNanos) {
+    synchronized boolean holdsBack(Object device, Purpose purpose, long nowNanos) {
         var refused = devices.get(device);
         if (refused == null) {
             return false;
@@ -220,7 +220,7 @@ public final class SyslogExportBackoff {
     }
 
     /// Whether a request of `device` would be a repeat within an outage.
-    public synchronized boolean isRepeatInOutage(Object device) {
+    synchronized boolean isRepeatInOutage(Object device) {
         return pauses > 0 && devices.containsKey(device);
     }
 }

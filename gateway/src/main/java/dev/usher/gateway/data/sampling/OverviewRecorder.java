@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.report;
+package dev.usher.gateway.data.sampling;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.HealthSettings;

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.report;
+package dev.usher.gateway.data.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.report;
+package dev.usher.gateway.data.sampling;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -16,7 +16,7 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.ListenerLedger;
 import dev.usher.gateway.data.count.SpoolTotals;
-import dev.usher.gateway.data.report.PairRecorder.Counted;
+import dev.usher.gateway.data.sampling.PairRecorder.Counted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

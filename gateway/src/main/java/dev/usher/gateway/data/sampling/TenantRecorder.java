@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.report;
+package dev.usher.gateway.data.sampling;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// A backlog whose Director leaves moves to another as a whole. The sources are assigned anew only while all Directors
 /// keep up, and to new backlogs that wait for the old ones to end, so each source's order holds. *Confined to one event
 /// loop.*
-public final class SharedConnections {
+public final class SourceBacklogs {
     private static final long REASSIGN_NANOS = Duration.ofSeconds(2).toNanos();
 
     /// How long new backlogs wait for the close of an old connection. A Director that hangs must not stop the others.
@@ -70,19 +70,19 @@ public final class SharedConnections {
     private final DatagramOrigins origins = new DatagramOrigins();
     private final WeightedTurns turns;
     private final boolean byteStream;
-    private final List<Lane> active = new ArrayList<>();
+    private final List<Outlet> active = new ArrayList<>();
 
     /// The backlogs of the previous assignment of sources to Directors, until their messages are confirmed or
     /// spooled.
-    private final List<Lane> replaced = new ArrayList<>();
+    private final List<Outlet> replaced = new ArrayList<>();
 
     /// For each hash of a source, its backlog in the current assignment; null until that is first needed.
-    private final @Nullable Lane[] byBucket = new Lane[SOURCE_BUCKETS];
+    private final @Nullable Outlet[] byBucket = new Outlet[SOURCE_BUCKETS];
 
-    private final Map<ApartKey, Lane> apart = new LinkedHashMap<>();
+    private final Map<ApartKey, Outlet> apart = new LinkedHashMap<>();
 
     /// For each isolated source, its backlog among the common ones of [#apart].
-    private final Map<ApartKey, Lane> isolated = new HashMap<>();
+    private final Map<ApartKey, Outlet> isolated = new HashMap<>();
 
     private long assignedNanos;
     private long unreportedDrops;
@@ -107,7 +107,7 @@ public final class SharedConnections {
         void write(MessageQueue queue, int followingBytes);
     }
 
-    public SharedConnections(DatagramBacklogs shared, SyslogSettings settings, UpstreamCallbacks callbacks) {
+    public SourceBacklogs(DatagramBacklogs shared, SyslogSettings settings, UpstreamCallbacks callbacks) {
         this.shared = shared;
         this.settings = settings;
         this.callbacks = callbacks;
@@ -120,33 +120,33 @@ public final class SharedConnections {
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
         int turn = settings.spread() ? turns.next() : 0;
-        boolean needsOwnLane =
+        boolean needsOwnOutlet =
                 byteStream ? shape != MessageShape.USUAL : active.getFirst().wasMoved(origin.source());
-        var lane = laneOf(origin.source(), turn, needsOwnLane);
-        if (lane.exceeds(1)
-                && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
+        var outlet = outletOf(origin.source(), turn, needsOwnOutlet);
+        if (outlet.exceeds(1)
+                && (outlet.roundBytes > 0 && outlet.backlog.overflow.hasRoom(outlet.backlog)
                         || advancedAllNanos != shared.loop.nowNanos())) {
             advancedAllNanos = shared.loop.nowNanos();
             shared.countReceived();
             advance();
             // The source may just have been isolated.
-            lane = laneOf(origin.source(), turn, needsOwnLane);
+            outlet = outletOf(origin.source(), turn, needsOwnOutlet);
         }
-        if (lane.exceeds(1)) {
-            lane.backlog.overflow.onRefused(lane.backlog);
+        if (outlet.exceeds(1)) {
+            outlet.backlog.overflow.onRefused(outlet.backlog);
             unreportedDrops++;
             return false;
         }
-        if (lane.roundBytes == 0) {
-            shared.flushLater(lane::onEndOfRound);
+        if (outlet.roundBytes == 0) {
+            shared.flushLater(outlet::onEndOfRound);
         }
-        lane.roundBytes += length + origins.noteBytes();
+        outlet.roundBytes += length + origins.noteBytes();
         origins.next = origin;
-        var queue = lane.backlog.queue;
+        var queue = outlet.backlog.queue;
         try {
             // The messages of a batch for OTLP share their time, so later rounds cannot fill it.
-            int laterBytes = (int) Math.min(queue.newBytes() / 4, byteStream ? Long.MAX_VALUE : lane.roundBytes);
-            writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, laterBytes));
+            int laterBytes = (int) Math.min(queue.newBytes() / 4, byteStream ? Long.MAX_VALUE : outlet.roundBytes);
+            writer.write(queue, Math.max(outlet.lastRoundBytes - outlet.roundBytes, laterBytes));
             return true;
         } catch (OutOfMemoryError error) {
             callbacks.onInternalError(error);
@@ -154,48 +154,48 @@ public final class SharedConnections {
         }
     }
 
-    private Lane laneOf(IpAddress source, int turn, boolean needsOwnLane) {
-        var usual = settings.spread() ? active.get(turn) : laneOf(source);
-        if (!needsOwnLane) {
+    private Outlet outletOf(IpAddress source, int turn, boolean needsOwnOutlet) {
+        var usual = settings.spread() ? active.get(turn) : outletOf(source);
+        if (!needsOwnOutlet) {
             // A listener that isolates sources sets none apart in another way.
-            var lanes = isolated.isEmpty() ? apart : isolated;
-            return lanes.isEmpty() ? usual : lanes.getOrDefault(new ApartKey(source, turn), usual);
+            var outlets = isolated.isEmpty() ? apart : isolated;
+            return outlets.isEmpty() ? usual : outlets.getOrDefault(new ApartKey(source, turn), usual);
         }
         var own = new ApartKey(source, turn);
         var common = new ApartKey(null, Math.floorMod(source.hashCode() + turn, COMMON_APART));
         var key = apart.size() < APART_MAX || apart.containsKey(own) ? own : common;
-        var lane = apart.get(key);
-        if (lane == null) {
-            lane = new Lane(usual.backlog.endpoint(), key);
-            lane.earlier.addAll(replaced);
-            lane.earlier.add(usual);
-            lane.earlier.add(apart.getOrDefault(common, usual));
-            apart.put(key, lane);
+        var outlet = apart.get(key);
+        if (outlet == null) {
+            outlet = new Outlet(usual.backlog.endpoint(), key);
+            outlet.earlier.addAll(replaced);
+            outlet.earlier.add(usual);
+            outlet.earlier.add(apart.getOrDefault(common, usual));
+            apart.put(key, outlet);
         }
-        lane.lastUnusualNanos = shared.loop.nowNanos();
-        return lane;
+        outlet.lastUnusualNanos = shared.loop.nowNanos();
+        return outlet;
     }
 
-    private Lane laneOf(IpAddress source) {
+    private Outlet outletOf(IpAddress source) {
         int bucket = Math.floorMod(HashKeys.mix(HashKeys.of(source)), SOURCE_BUCKETS);
-        var lane = byBucket[bucket];
-        if (lane == null) {
-            lane = choose(HashKeys.mix(bucket));
-            byBucket[bucket] = lane;
+        var outlet = byBucket[bucket];
+        if (outlet == null) {
+            outlet = choose(HashKeys.mix(bucket));
+            byBucket[bucket] = outlet;
         }
-        return lane;
+        return outlet;
     }
 
     /// Returns the backlog for the sources with this `hash`. It uses weighted rendezvous hashing, so that few
     /// sources move when a Director comes or goes.
-    private Lane choose(long hash) {
+    private Outlet choose(long hash) {
         var chosen = active.getFirst();
         double highest = Double.NEGATIVE_INFINITY;
-        for (var lane : active) {
-            double score = Math.log((HashKeys.mix(hash ^ lane.seed) >>> 11) * 0x1p-53) / lane.share;
+        for (var outlet : active) {
+            double score = Math.log((HashKeys.mix(hash ^ outlet.seed) >>> 11) * 0x1p-53) / outlet.share;
             if (score > highest) {
                 highest = score;
-                chosen = lane;
+                chosen = outlet;
             }
         }
         return chosen;
@@ -208,51 +208,51 @@ public final class SharedConnections {
         callbacks.onMessagesLost(unreportedDrops, "neither limits.queue_size nor a spool had room");
         unreportedDrops = 0;
         if (shared.isClosing()) {
-            lanes().forEach(lane -> lane.backlog.finish());
+            outlets().forEach(outlet -> outlet.backlog.finish());
         } else if (replaced.isEmpty()
                 && nowNanos - assignedNanos >= REASSIGN_NANOS
                 && isOutdated()
-                && active.stream().allMatch(lane -> lane.backlog.directorKeepsUp())) {
+                && active.stream().allMatch(outlet -> outlet.backlog.directorKeepsUp())) {
             assignSources();
         }
 
-        replaced.forEach(Lane::forceSpoolIfBlocked);
-        active.forEach(Lane::forceSpoolIfBlocked);
-        replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
-        replaced.forEach(Lane::onQueueChanged);
-        replaced.removeIf(lane -> lane.backlog.isFinished());
-        active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
-        List.copyOf(apart.values()).forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
-        apart.values().forEach(Lane::onQueueChanged);
-        apart.values().forEach(lane -> lane.endIsolationIfDue(nowNanos));
-        apart.values().removeIf(lane -> lane.backlog.isEmpty() && nowNanos - lane.lastUnusualNanos >= APART_NANOS);
+        replaced.forEach(Outlet::forceSpoolIfBlocked);
+        active.forEach(Outlet::forceSpoolIfBlocked);
+        replaced.forEach(outlet -> outlet.backlog.runPeriodicTasks(nowNanos));
+        replaced.forEach(Outlet::onQueueChanged);
+        replaced.removeIf(outlet -> outlet.backlog.isFinished());
+        active.forEach(outlet -> outlet.backlog.runPeriodicTasks(nowNanos));
+        List.copyOf(apart.values()).forEach(outlet -> outlet.backlog.runPeriodicTasks(nowNanos));
+        apart.values().forEach(Outlet::onQueueChanged);
+        apart.values().forEach(outlet -> outlet.endIsolationIfDue(nowNanos));
+        apart.values().removeIf(each -> each.backlog.isEmpty() && nowNanos - each.lastUnusualNanos >= APART_NANOS);
     }
 
     private boolean isOutdated() {
         var selectable = directors.selectable();
         return !selectable.isEmpty()
                 && (selectable.size() != active.size()
-                        || !active.stream().allMatch(lane -> lane.isAsAssigned(selectable)));
+                        || !active.stream().allMatch(outlet -> outlet.isAsAssigned(selectable)));
     }
 
     private void assignSources() {
         assignedNanos = callbacks.nowNanos();
-        active.forEach(lane -> lane.backlog.finish());
+        active.forEach(outlet -> outlet.backlog.finish());
         replaced.addAll(active);
         active.clear();
         Arrays.fill(byBucket, null);
-        directors.selectable().forEach(endpoint -> active.add(new Lane(endpoint, null)));
+        directors.selectable().forEach(endpoint -> active.add(new Outlet(endpoint, null)));
         if (active.isEmpty()) {
-            active.add(new Lane(null, null));
+            active.add(new Outlet(null, null));
         }
-        turns.setReceivers(active, lane -> lane.share);
-        apart.forEach((key, lane) -> {
+        turns.setReceivers(active, outlet -> outlet.share);
+        apart.forEach((key, outlet) -> {
             var home = (key.source == null || settings.spread()
                             ? active.get(key.index % active.size())
-                            : laneOf(key.source))
+                            : outletOf(key.source))
                     .home;
             if (home != null) {
-                lane.backlog.moveTo(home);
+                outlet.backlog.moveTo(home);
             }
         });
     }
@@ -264,7 +264,7 @@ public final class SharedConnections {
         boolean awaitsCloses =
                 callbacks.nowNanos() - assignedNanos < HANDOVER_NANOS && newBytes < queueBytes() / CRITICAL_SHARE;
         return replaced.stream()
-                .allMatch(lane -> lane.backlog.letsOthersPass() || !awaitsCloses && !lane.backlog.hasWaiting());
+                .allMatch(outlet -> outlet.backlog.letsOthersPass() || !awaitsCloses && !outlet.backlog.hasWaiting());
     }
 
     private int queueBytes() {
@@ -273,29 +273,29 @@ public final class SharedConnections {
 
     /// Asks the Directors to confirm the messages that they have got. This object stays usable for new messages.
     public void requestConfirmations() {
-        apart.values().forEach(lane -> lane.backlog.requestConfirmation());
+        apart.values().forEach(outlet -> outlet.backlog.requestConfirmation());
         if (replaced.isEmpty() && inFlight() > 0) {
             assignSources();
         }
     }
 
     private void advance() {
-        lanes().forEach(lane -> lane.backlog.advance());
+        outlets().forEach(outlet -> outlet.backlog.advance());
     }
 
     /// Makes all backlogs stop using `director` at once, and returns how many of them had a transfer to it.
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         shared.countReceived();
-        return (int) lanes().filter(lane -> lane.backlog.cut(director, cause)).count();
+        return (int) outlets().filter(outlet -> outlet.backlog.cut(director, cause)).count();
     }
 
     /// How many backlogs have messages that are not confirmed.
     public int inFlight() {
-        return (int) lanes().filter(lane -> !lane.backlog.isEmpty()).count();
+        return (int) outlets().filter(outlet -> !outlet.backlog.isEmpty()).count();
     }
 
     public void measure(BacklogGauge gauge) {
-        lanes().map(lane -> lane.backlog)
+        outlets().map(outlet -> outlet.backlog)
                 .filter(Backlog::hasWaiting)
                 .forEach(backlog -> gauge.onWaiting(
                         backlog, Math.max(backlog.overflow.usedTime(backlog), (double) newBytes / queueBytes())));
@@ -304,15 +304,15 @@ public final class SharedConnections {
     /// Ends all backlogs, and leaves their unconfirmed messages to the overflow. No other call may follow.
     public void close() {
         shared.countReceived();
-        lanes().forEach(lane -> lane.backlog.abort());
+        outlets().forEach(outlet -> outlet.backlog.abort());
     }
 
-    private Stream<Lane> lanes() {
+    private Stream<Outlet> outlets() {
         return Stream.of(replaced, active, List.copyOf(apart.values())).flatMap(List::stream);
     }
 
     /// Owns one backlog: that of the sources which are assigned to one Director, or of sources that were set apart.
-    private final class Lane implements BacklogOwner {
+    private final class Outlet implements BacklogOwner {
         private final SyslogBacklog backlog;
         private final @Nullable EndpointHealth home;
         private final long seed;
@@ -320,16 +320,16 @@ public final class SharedConnections {
         private final @Nullable ApartKey key;
         private final long createdNanos = callbacks.nowNanos();
 
-        /// The lanes that may still have earlier messages of this lane's sources, from before those were
+        /// The outlets that may still have earlier messages of this outlet's sources, from before those were
         /// set apart.
-        private final List<Lane> earlier = new ArrayList<>(0);
+        private final List<Outlet> earlier = new ArrayList<>(0);
 
         private long lastUnusualNanos;
         private int roundBytes;
         private int lastRoundBytes;
         private long countedBytes;
 
-        Lane(@Nullable EndpointHealth home, @Nullable ApartKey key) {
+        Outlet(@Nullable EndpointHealth home, @Nullable ApartKey key) {
             this.key = key;
             this.home = home;
             this.seed = home == null
@@ -402,28 +402,28 @@ public final class SharedConnections {
         @Override
         public boolean followsAnother() {
             if (!earlier.isEmpty()) {
-                earlier.removeIf(lane -> lane.backlog.earliestUnread(createdNanos + 1) - createdNanos > 0);
-                earlier.forEach(lane -> lane.backlog.requestConfirmation());
+                earlier.removeIf(outlet -> outlet.backlog.earliestUnread(createdNanos + 1) - createdNanos > 0);
+                earlier.forEach(outlet -> outlet.backlog.requestConfirmation());
             }
             return !earlier.isEmpty() || !mayUseActive() && active.contains(this);
         }
 
         @Override
         public boolean spoolEarlier() {
-            for (var lane : active.contains(this) ? replaced : earlier) {
-                if (hasEarlierWaiting(lane) && lane.spoolEarlier()) {
-                    lane.backlog.overflow.evict(lane.backlog);
-                    lane.onQueueChanged();
+            for (var outlet : active.contains(this) ? replaced : earlier) {
+                if (hasEarlierWaiting(outlet) && outlet.spoolEarlier()) {
+                    outlet.backlog.overflow.evict(outlet.backlog);
+                    outlet.onQueueChanged();
                 }
-                if (hasEarlierWaiting(lane)) {
+                if (hasEarlierWaiting(outlet)) {
                     return false;
                 }
             }
             return true;
         }
 
-        private boolean hasEarlierWaiting(Lane lane) {
-            return lane.backlog.hasWaiting() && lane.backlog.queue.next().arrivalNanos - createdNanos <= 0;
+        private boolean hasEarlierWaiting(Outlet outlet) {
+            return outlet.backlog.hasWaiting() && outlet.backlog.queue.next().arrivalNanos - createdNanos <= 0;
         }
 
         @Override
@@ -438,7 +438,7 @@ public final class SharedConnections {
 
         @Override
         public boolean setApart(IpAddress source) {
-            var own = laneOf(source, settings.spread() && key == null ? Math.max(0, active.indexOf(this)) : 0, true);
+            var own = outletOf(source, settings.spread() && key == null ? Math.max(0, active.indexOf(this)) : 0, true);
             return key == null && !own.equals(this);
         }
 
@@ -450,16 +450,16 @@ public final class SharedConnections {
                 return false;
             }
             var common = new ApartKey(null, active.indexOf(this));
-            var lane = apart.computeIfAbsent(common, _ -> new Lane(backlog.endpoint(), common));
-            lane.lastUnusualNanos = shared.loop.nowNanos();
+            var outlet = apart.computeIfAbsent(common, _ -> new Outlet(backlog.endpoint(), common));
+            outlet.lastUnusualNanos = shared.loop.nowNanos();
             try {
-                backlog.queue.moveWaiting(source, lane.backlog.queue);
+                backlog.queue.moveWaiting(source, outlet.backlog.queue);
             } catch (OutOfMemoryError error) {
                 callbacks.onInternalError(error);
                 return false;
             }
-            isolated.put(new ApartKey(source, settings.spread() ? common.index : 0), lane);
-            lane.onQueueChanged();
+            isolated.put(new ApartKey(source, settings.spread() ? common.index : 0), outlet);
+            outlet.onQueueChanged();
             return true;
         }
 

@@ -1,4 +1,4 @@
-package dev.usher.gateway.data.director;
+package dev.usher.gateway.data.delivery.otlp;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// endpoint pushes back. Once the endpoint has shown a limit, every extra request spends its permit, and permits come
 /// back slowly.
 ///
-/// The budget also has the pauses in which all Devices wait. Those follow a push-back, and in a slow start they follow
+/// The budget also has the pauses in which all Devices wait. Those follow a push-back, and in a cool-down they follow
 /// each small full batch. *Thread-safe:* all event loops share it.
-public final class SyslogExportBudget {
+final class SyslogExportBudget {
     private static final int PERMITS = 64;
     private static final int PERMITS_A_SECOND = 64;
 
@@ -26,12 +26,12 @@ public final class SyslogExportBudget {
 
     private static final int LIMITED_PERMITS_A_SECOND = 4;
 
-    /// The level to which time fills the bucket in a slow start. It is low, because a burst of searches would make
+    /// The level to which time fills the bucket in a cool-down. It is low, because a burst of searches would make
     /// the endpoint refuse everything again.
-    private static final int SLOW_START_PERMITS = 4;
+    private static final int COOL_DOWN_PERMITS = 4;
 
-    /// The permits that come back during a slow start in the time of one pause between full batches.
-    private static final double SLOW_START_PERMITS_A_GAP = 2;
+    /// The permits that come back during a cool-down in the time of one pause between full batches.
+    private static final double COOL_DOWN_PERMITS_A_GAP = 2;
 
     private static final double PERMITS_OF_ACCEPTANCE = 1.0 / 8;
 
@@ -42,13 +42,13 @@ public final class SyslogExportBudget {
     private long filledNanos;
     private int inFlight;
     private volatile @Nullable Long limitNanos;
-    private volatile @Nullable Long slowStartNanos;
+    private volatile @Nullable Long coolDownNanos;
     private @Nullable Long largeBatchNanos;
     private volatile @Nullable Pause pause;
     private @Nullable Repeat lastRepeat;
     private @Nullable Shortage shortage;
 
-    public enum Purpose {
+    enum Purpose {
         /// The request sends one Device alone to see that it is accepted, since the answer to a shared
         /// request may not tell.
         SOLO,
@@ -60,7 +60,7 @@ public final class SyslogExportBudget {
         /// it sends alone a Device of which a message was lately set aside.
         SEARCH,
         /// The request sends, or searches, the messages of a Device that is known to be refused, or it
-        /// retries messages that were set aside.
+        /// replays messages that were set aside.
         SUSPECT
     }
 
@@ -75,7 +75,7 @@ public final class SyslogExportBudget {
 
     /// Takes a permit for one extra request, and returns false if none is available for `purpose`. After a success
     /// the caller must call [#release].
-    public synchronized boolean tryAcquire(Purpose purpose, long nowNanos) {
+    synchronized boolean tryAcquire(Purpose purpose, long nowNanos) {
         fill(nowNanos);
         int left = switch (purpose) {
             case SOLO -> isLimited(nowNanos) ? LIMITED_PERMITS : 0;
@@ -89,7 +89,7 @@ public final class SyslogExportBudget {
         return true;
     }
 
-    public synchronized void release() {
+    synchronized void release() {
         inFlight--;
     }
 
@@ -102,9 +102,9 @@ public final class SyslogExportBudget {
         var last = pause;
         long nanos = Math.min(nowNanos - filledNanos, last == null ? Long.MAX_VALUE : nowNanos - last.endNanos);
         double seconds = Math.max(0, nanos) / 1e9;
-        double gapSeconds = slowStartGapNanos(nowNanos) / 1e9;
-        double rate = Math.min(LIMITED_PERMITS_A_SECOND, SLOW_START_PERMITS_A_GAP / gapSeconds);
-        int level = gapSeconds > 0 ? SLOW_START_PERMITS : LIMITED_PERMITS;
+        double gapSeconds = coolDownGapNanos(nowNanos) / 1e9;
+        double rate = Math.min(LIMITED_PERMITS_A_SECOND, COOL_DOWN_PERMITS_A_GAP / gapSeconds);
+        int level = gapSeconds > 0 ? COOL_DOWN_PERMITS : LIMITED_PERMITS;
         double filled = isLimited(nowNanos)
                 ? Math.min(level + inFlight, permits + seconds * rate)
                 : permits + seconds * PERMITS_A_SECOND;
@@ -112,7 +112,7 @@ public final class SyslogExportBudget {
         filledNanos = nowNanos;
     }
 
-    public synchronized void onExtraAnswered(boolean pushedBack, long nowNanos) {
+    synchronized void onExtraAnswered(boolean pushedBack, long nowNanos) {
         fill(nowNanos);
         permits -= pushedBack || isLimited(nowNanos) ? 1 : 0;
         shortage = pushedBack ? null : shortage;
@@ -121,7 +121,7 @@ public final class SyslogExportBudget {
     /// Notes that the endpoint has accepted a full batch, which adds an eighth of a permit. It also ends a pause
     /// that was not asked for, since an endpoint that limits its concurrent requests has room again.
     ///
-    /// In a slow start, a pause lets the next batch gather messages. A larger batch causes a shorter pause, so that
+    /// In a cool-down, a pause lets the next batch gather messages. A larger batch causes a shorter pause, so that
     /// no queue overflows. The small rest that directly follows a large batch causes none.
     ///
     /// @param fullness from 0 for an empty batch to 1 for a large one
@@ -131,22 +131,22 @@ public final class SyslogExportBudget {
             pause = new Pause(nowNanos, false);
         }
         largeBatchNanos = fullness >= 1 ? Long.valueOf(nowNanos) : largeBatchNanos;
-        long gapNanos = (long) (slowStartGapNanos(nowNanos) * (1 - fullness));
+        long gapNanos = (long) (coolDownGapNanos(nowNanos) * (1 - fullness));
         if (gapNanos > 0 && (largeBatchNanos == null || nowNanos - largeBatchNanos > SyslogExportTimes.HEAD_START)) {
             pause(gapNanos, false, nowNanos);
         }
     }
 
-    /// Returns the pause that follows an empty full batch. It shrinks during a slow start, and is 0 outside one.
-    long slowStartGapNanos(long nowNanos) {
-        var start = slowStartNanos;
-        double left = start == null ? 0 : 1 - (double) (nowNanos - start) / SyslogExportTimes.SLOW_START;
-        return (long) (Math.max(0, left) * SyslogExportTimes.SLOW_START_GAP);
+    /// Returns the pause that follows an empty full batch. It shrinks during a cool-down, and is 0 outside one.
+    long coolDownGapNanos(long nowNanos) {
+        var start = coolDownNanos;
+        double left = start == null ? 0 : 1 - (double) (nowNanos - start) / SyslogExportTimes.COOL_DOWN;
+        return (long) (Math.max(0, left) * SyslogExportTimes.COOL_DOWN_GAP);
     }
 
     /// Makes all Devices wait for `nanos`, so that they share the next request. Each new pause takes one of the
     /// permits that solo requests may use.
-    public synchronized void pause(long nanos, boolean asked, long nowNanos) {
+    synchronized void pause(long nanos, boolean asked, long nowNanos) {
         if (!isPaused(nowNanos)) {
             fill(nowNanos);
             pauses = (pauses + 1) % PAUSES_PER_SEARCH;
@@ -160,14 +160,14 @@ public final class SyslogExportBudget {
     /// Whether a backlog must still wait because of the last pause. After a pause, repeats have a head start over
     /// new messages, and after every third pause, searches have one over both. Else the same backlog could always
     /// take the endpoint's last room.
-    public boolean holdsBack(boolean repeat, boolean search, long nowNanos) {
+    boolean holdsBack(boolean repeat, boolean search, long nowNanos) {
         int ahead = search ? 0 : (repeat ? 0 : 1) + (pauses == 0 ? 1 : 0);
         return isPaused(nowNanos - ahead * SyslogExportTimes.HEAD_START);
     }
 
     /// Whether the latest pause of all Devices ends after `nanos`. For a time in the past, that tells whether there
     /// has been a pause since.
-    public boolean isPaused(long nanos) {
+    boolean isPaused(long nanos) {
         var last = pause;
         return last != null && nanos - last.endNanos < 0;
     }
@@ -176,14 +176,14 @@ public final class SyslogExportBudget {
     /// if it concerns several Devices; for one Device, the limit may be that Device's own.
     ///
     /// @param alone whether `device` had the refused request to itself
-    public synchronized void onRepeatAccepted(Object device, boolean alone, long nowNanos) {
+    synchronized void onRepeatAccepted(Object device, boolean alone, long nowNanos) {
         if (!alone || followsRepeatOfAnother(device, nowNanos)) {
             onLimitShown(nowNanos);
         }
         lastRepeat = alone ? new Repeat(device, nowNanos) : null;
     }
 
-    public synchronized void onPushedBackAlone(Object device, long nowNanos) {
+    synchronized void onPushedBackAlone(Object device, long nowNanos) {
         if (followsRepeatOfAnother(device, nowNanos)) {
             onLimitShown(nowNanos);
             lastRepeat = null;
@@ -196,35 +196,35 @@ public final class SyslogExportBudget {
                 && nowNanos - lastRepeat.nanos < SyslogExportTimes.WORKING;
     }
 
-    /// Notes the first acceptance after a lockout, a long time in which the endpoint has pushed back on everything.
+    /// Notes the first acceptance after a ban, a long time in which the endpoint has pushed back on everything.
     /// That shows a limit, and the bucket starts empty, so that the Devices which have waited share the full batch.
     ///
-    /// @param startsSlowly whether the rate of full batches has to rise slowly too
-    synchronized void onLockoutEnded(boolean startsSlowly, long nowNanos) {
+    /// @param coolsDown whether the rate of full batches has to rise slowly too
+    synchronized void onBanEnded(boolean coolsDown, long nowNanos) {
         onLimitShown(nowNanos);
         permits = 0;
-        slowStartNanos = startsSlowly ? Long.valueOf(nowNanos) : slowStartNanos;
+        coolDownNanos = coolsDown ? Long.valueOf(nowNanos) : coolDownNanos;
     }
 
-    /// Records that the endpoint has shown a limit now. A slow start that is running begins anew.
+    /// Records that the endpoint has shown a limit now. A cool-down that is running begins anew.
     private void onLimitShown(long nowNanos) {
         fill(nowNanos);
         limitNanos = nowNanos;
-        slowStartNanos = slowStartGapNanos(nowNanos) > 0 ? Long.valueOf(nowNanos) : null;
+        coolDownNanos = coolDownGapNanos(nowNanos) > 0 ? Long.valueOf(nowNanos) : null;
     }
 
-    public boolean isLimited(long nowNanos) {
-        return hasShownLimitSince(nowNanos - SyslogExportTimes.MEMORY) || slowStartGapNanos(nowNanos) > 0;
+    boolean isLimited(long nowNanos) {
+        return hasShownLimitSince(nowNanos - SyslogExportTimes.MEMORY) || coolDownGapNanos(nowNanos) > 0;
     }
 
-    public boolean hasShownLimitSince(long nanos) {
+    boolean hasShownLimitSince(long nanos) {
         var last = limitNanos;
         return last != null && last - nanos >= 0;
     }
 
     /// Notes that a Device has got no permit. Returns how long that shortage has lasted without a push-back of an
     /// extra request.
-    public synchronized long onShortage(long nowNanos) {
+    synchronized long onShortage(long nowNanos) {
         boolean goesOn = shortage != null && nowNanos - shortage.lastNanos <= SyslogExportTimes.GAP;
         shortage = new Shortage(goesOn ? Objects.requireNonNull(shortage).firstNanos : nowNanos, nowNanos);
         return nowNanos - shortage.firstNanos;
