@@ -582,6 +582,10 @@ clusters:
             attributes:
               # Printable ASCII, at most 256 characters.
               tenant: acme
+            # For a relay: the resource attribute that names the tenant in OTLP exports. Default: none.
+            # tenant_from: k8s.namespace.name
+            # The tenants that it may name; * stands for letters, digits, _ and -. Default: [].
+            # tenants: [shop, "team-*"]
     # How a Director is chosen; docs/traffic/balancing.md explains it.
     balancing:
       # least_requests (of two random Directors the one with fewer requests in flight for its weight), weighted (in turn,

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter.ClosedConnections;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenName;
@@ -213,7 +214,9 @@ class TokenRevocationIT {
                 null,
                 Map.of(),
                 0,
-                null));
+                null,
+                TenantSelection.NONE,
+                List.of()));
         Eventually.holds(
                 "accepted on both gateways",
                 LIMIT,

@@ -60,9 +60,8 @@ record CredentialExpiry(
         var first = new HashMap<ClusterName, ValidToken>();
         var revoked =
                 stored.declaredRevocations().stream().map(TokenRow::digest).collect(Collectors.toSet());
-        for (var row : stored.firstToExpire(now)) {
-            first.put(row.cluster(), new ValidToken(row.name(), row.endEpochMillis()));
-        }
+        stored.firstToExpire(now)
+                .forEach((cluster, row) -> first.put(cluster, new ValidToken(row.name(), row.endEpochMillis())));
         for (var cluster : declared) {
             first.remove(cluster.name());
             ValidToken earliest = null;

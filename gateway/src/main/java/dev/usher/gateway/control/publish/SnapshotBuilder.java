@@ -274,6 +274,7 @@ public final class SnapshotBuilder {
                 settings.attributes(),
                 settings.tenantSelection(),
                 settings.bytesPerSecond(),
-                null);
+                null,
+                settings.ofOtherCluster());
     }
 }

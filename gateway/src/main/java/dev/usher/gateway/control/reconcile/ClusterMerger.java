@@ -12,7 +12,6 @@ import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
-import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -131,9 +130,9 @@ final class ClusterMerger {
                 .filter(director -> !director.enabled())
                 .map(DirectorRow::name)
                 .collect(Collectors.toUnmodifiableSet());
-        var tokens = copy.tokens().stream()
-                .map(ClusterMerger::withoutLastUse)
-                .collect(Collectors.groupingBy(TokenRow::cluster));
+        var tokens = new HashMap<ClusterName, List<TokenRow>>();
+        copy.tokens().stream().map(ClusterMerger::withoutLastUse).forEach(token -> token.clusters()
+                .forEach(cluster -> tokens.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(token)));
         var declared = List.copyOf(next.keySet());
         var nowShadowed = new HashSet<ClusterName>();
         var warnings = new ArrayList<String>();
@@ -189,7 +188,7 @@ final class ClusterMerger {
         var settings = row.settings();
         var valid = tokens.stream()
                 .filter(token -> token.revokedEpochMillis() == null)
-                .flatMap(token -> tokenSettings(token).stream())
+                .flatMap(token -> tokenSettings(token, row.name()).stream())
                 .toList();
         var revoked = tokens.stream()
                 .filter(token -> token.revokedEpochMillis() != null)
@@ -202,7 +201,7 @@ final class ClusterMerger {
 
     /// Converts a token's row to its settings. The result is empty if one of the token's sources is not understood,
     /// as the token might otherwise be accepted from anywhere.
-    private static Optional<AccessTokenSettings> tokenSettings(TokenRow token) {
+    private static Optional<AccessTokenSettings> tokenSettings(TokenRow token, ClusterName cluster) {
         var expires = token.expiresEpochMillis();
         try {
             return Optional.of(new AccessTokenSettings(
@@ -212,8 +211,9 @@ final class ClusterMerger {
                     token.sources().stream().map(IpRange::parse).toList(),
                     token.listeners(),
                     token.attributes(),
-                    TenantSelection.NONE,
-                    token.bytesPerSecond()));
+                    token.tenantSelection(),
+                    token.bytesPerSecond(),
+                    !cluster.equals(token.cluster())));
         } catch (IllegalArgumentException _) {
             // The store copy lists this token among its row problems.
             return Optional.empty();

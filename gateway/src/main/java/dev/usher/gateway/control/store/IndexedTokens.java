@@ -2,9 +2,11 @@ package dev.usher.gateway.control.store;
 
 import dev.usher.gateway.core.model.ClusterName;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.RandomAccess;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -15,18 +17,23 @@ import org.jspecify.annotations.Nullable;
 /// Store copies with the same tokens share one instance. *Thread-safe:* the rows never change.
 public final class IndexedTokens extends AbstractList<TokenRow> implements RandomAccess {
 
-    private static final Comparator<TokenRow> ORDER = Comparator.comparing(TokenRow::cluster)
-            .thenComparing(TokenRow::name)
-            .thenComparing(TokenRow::id);
+    private static final Comparator<TokenRow> IN_CLUSTER =
+            Comparator.comparing(TokenRow::name).thenComparing(TokenRow::id);
+    private static final Comparator<TokenRow> ORDER =
+            Comparator.comparing(TokenRow::cluster).thenComparing(IN_CLUSTER);
 
     private final List<TokenRow> rows;
     private final List<TokenRow> declaredRevocations;
+
+    /// All tokens of each cluster that some token has in its `also_in`, sorted by name and id.
+    private final Map<ClusterName, List<TokenRow>> withAlsoIn = new HashMap<>();
+
     private volatile @Nullable FirstToExpire firstToExpire;
 
-    private record FirstToExpire(long sinceEpochMillis, List<TokenRow> tokens) {
+    private record FirstToExpire(long sinceEpochMillis, Map<ClusterName, TokenRow> tokens) {
 
         boolean holdsAt(long now) {
-            return now >= sinceEpochMillis && tokens.stream().allMatch(token -> token.endEpochMillis() > now);
+            return now >= sinceEpochMillis && tokens.values().stream().allMatch(token -> token.endEpochMillis() > now);
         }
     }
 
@@ -35,6 +42,12 @@ public final class IndexedTokens extends AbstractList<TokenRow> implements Rando
         this.rows = rows.stream().sorted(ORDER).toList();
         this.declaredRevocations =
                 rows.stream().filter(TokenRow::revokesDeclaredToken).toList();
+        for (var row : this.rows) {
+            row.alsoIn().forEach(cluster -> withAlsoIn
+                    .computeIfAbsent(cluster, _ -> new ArrayList<>(ownedBy(cluster)))
+                    .add(row));
+        }
+        withAlsoIn.replaceAll((_, all) -> all.stream().sorted(IN_CLUSTER).toList());
     }
 
     static IndexedTokens of(List<TokenRow> rows) {
@@ -56,13 +69,16 @@ public final class IndexedTokens extends AbstractList<TokenRow> implements Rando
         return declaredRevocations;
     }
 
-    /// Returns the tokens of `cluster` whose [TokenRow#sortKey] comes after `key`, sorted by that key.
+    /// Returns the tokens that `cluster` accepts whose [TokenRow#sortKey] comes after `key`, sorted by that key.
     public List<TokenRow> after(ClusterName cluster, String key) {
+        var all = withAlsoIn.get(cluster);
+        return from(all == null ? ownedBy(cluster) : all, row -> row.sortKey().compareTo(key) > 0);
+    }
+
+    private List<TokenRow> ownedBy(ClusterName cluster) {
         var fromCluster = from(rows, row -> row.cluster().compareTo(cluster) >= 0);
         int later = from(fromCluster, row -> !row.cluster().equals(cluster)).size();
-        return from(
-                fromCluster.subList(0, fromCluster.size() - later),
-                row -> row.sortKey().compareTo(key) > 0);
+        return fromCluster.subList(0, fromCluster.size() - later);
     }
 
     /// Returns the tail of `rows` that begins with the first row for which `reached` is true. It uses a binary
@@ -82,7 +98,7 @@ public final class IndexedTokens extends AbstractList<TokenRow> implements Rando
     }
 
     /// Returns one token for each cluster: the token that expires first among those that are valid at `now`.
-    public List<TokenRow> firstToExpire(long now) {
+    public Map<ClusterName, TokenRow> firstToExpire(long now) {
         var known = firstToExpire;
         if (known == null || !known.holdsAt(now)) {
             var first = new HashMap<ClusterName, TokenRow>();
@@ -90,10 +106,10 @@ public final class IndexedTokens extends AbstractList<TokenRow> implements Rando
                     Comparator.comparingLong(TokenRow::endEpochMillis).thenComparing(TokenRow::id));
             for (var row : rows) {
                 if (row.revokedEpochMillis() == null && row.endEpochMillis() > now) {
-                    first.merge(row.cluster(), row, earlier);
+                    row.clusters().forEach(cluster -> first.merge(cluster, row, earlier));
                 }
             }
-            known = new FirstToExpire(now, List.copyOf(first.values()));
+            known = new FirstToExpire(now, Map.copyOf(first));
             firstToExpire = known;
         }
         return known.tokens;

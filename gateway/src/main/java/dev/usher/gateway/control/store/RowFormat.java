@@ -253,7 +253,7 @@ public record RowFormat<T>(
                     "listeners",
                     row.listeners().stream().sorted().toList(),
                     "sources",
-                    row.sources(),
+                    TokenSourcesColumn.itemsOf(row),
                     "last_used",
                     row.lastUsedEpochMillis(),
                     "attributes",
@@ -261,7 +261,9 @@ public record RowFormat<T>(
                     "bytes_per_second",
                     row.bytesPerSecond() == 0 ? null : (Long) row.bytesPerSecond(),
                     "replaced_by",
-                    row.replacedBy()),
+                    row.replacedBy(),
+                    "also_in",
+                    row.alsoIn().isEmpty() ? null : row.alsoIn()),
             RowFormat::token);
 
     public static final RowFormat<DeviceRow> DEVICE = new RowFormat<>(
@@ -379,9 +381,11 @@ public record RowFormat<T>(
     /// accept such a token, but an operator can revoke it.
     private static TokenRow token(Columns columns) {
         var revoked = columns.numberOrNull("revoked");
-        var sources = revoked == null
-                ? columns.list("sources", text -> text)
-                : columns.understoodItems("sources", text -> text);
+        var items = TokenSourcesColumn.of(
+                revoked == null
+                        ? columns.list("sources", text -> text)
+                        : columns.understoodItems("sources", text -> text));
+        var sources = items.sources();
         sources.forEach(source -> columns.understood("sources", _ -> IpRange.parse(source)));
         return new TokenRow(
                 columns.text("id"),
@@ -405,7 +409,9 @@ public record RowFormat<T>(
                         : columns.understood("attributes", RowFormat::attributes)
                                 .orElse(Map.of()),
                 columns.value("bytes_per_second") == null ? 0 : columns.number("bytes_per_second"),
-                columns.value("replaced_by") == null ? null : columns.text("replaced_by"));
+                columns.value("replaced_by") == null ? null : columns.text("replaced_by"),
+                items.tenantSelection(),
+                columns.value("also_in") == null ? List.of() : columns.understoodItems("also_in", ClusterName::new));
     }
 
     private static Map<String, String> attributes(String json) {

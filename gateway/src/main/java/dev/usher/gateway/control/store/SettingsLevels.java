@@ -46,6 +46,18 @@ public final class SettingsLevels {
         return levels;
     }
 
+    /// Returns the settings level that a gateway needs for each new setting that one of `tokens` uses, by its key.
+    public static SortedMap<String, Integer> needed(List<TokenRow> tokens) {
+        var levels = new TreeMap<String, Integer>();
+        if (tokens.stream().anyMatch(token -> token.tenantSelection().isEnabled())) {
+            levels.put("tenant_from", Since.THIS_RELEASE);
+        }
+        if (tokens.stream().anyMatch(token -> !token.alsoIn().isEmpty())) {
+            levels.put("also_in", Since.THIS_RELEASE);
+        }
+        return levels;
+    }
+
     private static void add(String key, @Nullable Object value, BiConsumer<String, Integer> levels) {
         if (value instanceof Map<?, ?> section) {
             section.forEach(

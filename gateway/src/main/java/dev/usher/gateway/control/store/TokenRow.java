@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An access token created through the API, without its secret value, or the revocation of a token that the
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///     never used
 /// @param bytesPerSecond the token's rate limit; 0 for no limit
 /// @param replacedBy the id of the token's successor; null unless the token was rotated
+/// @param alsoIn the further clusters that accept the token
 public record TokenRow(
         String id,
         ClusterName cluster,
@@ -37,12 +40,15 @@ public record TokenRow(
         @Nullable Long lastUsedEpochMillis,
         Map<String, String> attributes,
         long bytesPerSecond,
-        @Nullable String replacedBy) {
+        @Nullable String replacedBy,
+        TenantSelection tenantSelection,
+        List<ClusterName> alsoIn) {
 
     public TokenRow {
         listeners = Set.copyOf(listeners);
         sources = List.copyOf(sources);
         attributes = Map.copyOf(attributes);
+        alsoIn = List.copyOf(alsoIn);
     }
 
     /// Returns the key that orders tokens by name, and by id where several tokens have the same name.
@@ -55,38 +61,67 @@ public record TokenRow(
         return expiresEpochMillis == null ? Long.MAX_VALUE : expiresEpochMillis;
     }
 
+    /// Returns all clusters that accept the token, with its own first.
+    public List<ClusterName> clusters() {
+        return alsoIn.isEmpty()
+                ? List.of(cluster)
+                : Stream.concat(Stream.of(cluster), alsoIn.stream()).toList();
+    }
+
     public TokenRow withLastUse(@Nullable Long epochMillis) {
         return Objects.equals(epochMillis, lastUsedEpochMillis)
                 ? this
-                : with(revokedEpochMillis, epochMillis, attributes, bytesPerSecond);
+                : withTimes(expiresEpochMillis, revokedEpochMillis, epochMillis);
     }
 
-    public TokenRow withSettings(Map<String, String> next, long rate) {
-        return with(revokedEpochMillis, lastUsedEpochMillis, next, rate);
-    }
-
-    /// Returns this token with another time of expiry.
-    ///
-    /// @param epochMillis when the token expires; null for never
-    public TokenRow expiringAt(@Nullable Long epochMillis) {
+    public TokenRow withSettings(Map<String, String> next, TenantSelection selection, long rate) {
         return new TokenRow(
                 id,
                 cluster,
                 name,
                 digest,
                 createdEpochMillis,
-                epochMillis,
+                expiresEpochMillis,
+                revokedEpochMillis,
+                listeners,
+                sources,
+                lastUsedEpochMillis,
+                next,
+                rate,
+                replacedBy,
+                selection,
+                alsoIn);
+    }
+
+    /// Returns this token with `own` as its cluster, and `further` as its `also_in`.
+    public TokenRow inClusters(ClusterName own, List<ClusterName> further) {
+        return new TokenRow(
+                id,
+                own,
+                name,
+                digest,
+                createdEpochMillis,
+                expiresEpochMillis,
                 revokedEpochMillis,
                 listeners,
                 sources,
                 lastUsedEpochMillis,
                 attributes,
                 bytesPerSecond,
-                replacedBy);
+                replacedBy,
+                tenantSelection,
+                further);
+    }
+
+    /// Returns this token with another time of expiry.
+    ///
+    /// @param epochMillis when the token expires; null for never
+    public TokenRow expiringAt(@Nullable Long epochMillis) {
+        return withTimes(epochMillis, revokedEpochMillis, lastUsedEpochMillis);
     }
 
     public TokenRow revokedAt(long epochMillis) {
-        return with(epochMillis, lastUsedEpochMillis, attributes, bytesPerSecond);
+        return withTimes(expiresEpochMillis, epochMillis, lastUsedEpochMillis);
     }
 
     /// Returns this token as a rotation leaves it: renamed, linked to the id `successor`, and expiring at `end`. An
@@ -105,25 +140,28 @@ public record TokenRow(
                 lastUsedEpochMillis,
                 attributes,
                 bytesPerSecond,
-                successor);
+                successor,
+                tenantSelection,
+                alsoIn);
     }
 
-    private TokenRow with(
-            @Nullable Long revoked, @Nullable Long lastUsed, Map<String, String> newAttributes, long rate) {
+    private TokenRow withTimes(@Nullable Long expires, @Nullable Long revoked, @Nullable Long lastUsed) {
         return new TokenRow(
                 id,
                 cluster,
                 name,
                 digest,
                 createdEpochMillis,
-                expiresEpochMillis,
+                expires,
                 revoked,
                 listeners,
                 sources,
                 lastUsed,
-                newAttributes,
-                rate,
-                replacedBy);
+                attributes,
+                bytesPerSecond,
+                replacedBy,
+                tenantSelection,
+                alsoIn);
     }
 
     /// The attributes as they are stored; null for none.

@@ -9,8 +9,10 @@ import dev.usher.gateway.control.change.RecordedChange;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.cluster.rules.ServiceWarnings;
 import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -24,6 +26,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.core.net.IpRange;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -113,16 +117,22 @@ public record AccessTokenLifecycle(
             }
             boolean imported = body.digest() != null;
             var row = body.toRow(cluster, id, Objects.requireNonNullElse(body.digest(), value.digest()), now);
+            checkNewSettings(transaction, null, row, violations);
+            if (!violations.hasNoErrors()) {
+                return ChangePlan.rejected(violations.errors());
+            }
             var revoked = transaction.revokedTokens().stream()
                     .filter(old -> old.cluster().equals(cluster))
                     .toList();
+            var description = (imported ? "imported token " : "created token ") + describe(row);
             return ChangePlan.changed(
                             new CreatedToken(row, dryRun || imported ? null : value, dryRun),
                             warningsOf(transaction, cluster, List.of(row)),
-                            entry(author, cluster, (imported ? "imported token " : "created token ") + describe(row)),
+                            entry(author, cluster, description),
                             List.of(changes -> {
                                 changes.put(row);
                                 AccessTokenRules.revokedToDelete(revoked).forEach(old -> changes.removeToken(old.id()));
+                                logAlsoIn(changes, author, List.of(row), _ -> description);
                             }))
                     .recording(RecordedTokens.between(List.of(), List.of(row)));
         });
@@ -158,7 +168,9 @@ public record AccessTokenLifecycle(
                                     outcome,
                                     warningsOf(transaction, cluster, rows),
                                     entry(author, cluster, TokenImport.describe(rows)),
-                                    List.of(changes -> rows.forEach(changes::put)))
+                                    List.of(
+                                            changes -> rows.forEach(changes::put),
+                                            changes -> logAlsoIn(changes, author, rows, TokenImport::describe)))
                             .recording(RecordedTokens.between(List.of(), rows));
         });
     }
@@ -182,9 +194,12 @@ public record AccessTokenLifecycle(
                     + "), until " + Instant.ofEpochMilli(old.endEpochMillis());
             return ChangePlan.changed(
                             new RotatedToken(new CreatedToken(next, dryRun ? null : value, dryRun), old),
-                            warningsOf(transaction, cluster, List.of(next)),
-                            entry(author, cluster, description),
-                            List.of(changes -> changes.put(old), changes -> changes.put(next)))
+                            warningsOf(transaction, row.cluster(), List.of(next)),
+                            entry(author, row.cluster(), description),
+                            List.of(
+                                    changes -> changes.put(old),
+                                    changes -> changes.put(next),
+                                    changes -> logAlsoIn(changes, author, List.of(next), _ -> description)))
                     .previewing(ProposedRows.of(old))
                     .recording(RecordedTokens.between(List.of(row), List.of(old, next)));
         });
@@ -237,8 +252,23 @@ public record AccessTokenLifecycle(
             long now = ticker.epochMillis();
             var after = update.applyTo(base.apply(row), now, violations);
             TokenUpdate.checkExpiry(row, after, now, violations);
-            return violations.hasNoErrors() ? updatePlan(author, row, after) : ChangePlan.rejected(violations.errors());
+            checkNewSettings(transaction, row, after, violations);
+            return violations.hasNoErrors()
+                    ? updatePlan(author, row, after, violations.warnings())
+                    : ChangePlan.rejected(violations.errors());
         };
+    }
+
+    /// Checks that the further clusters of a token can accept it, and that all running gateways can read it.
+    ///
+    /// @param before the stored token; null for a new one
+    private void checkNewSettings(
+            ReadTransaction records, @Nullable TokenRow before, TokenRow after, RuleViolationCollector violations) {
+        var further = new TokenClusters(records, declared.get().clusters(), violations);
+        further.check("", after, before == null ? List.of() : before.alsoIn());
+        further.checkCounts();
+        OlderGatewayRule.check(
+                records.runningGateways(), before == null ? List.of() : List.of(before), List.of(after), violations);
     }
 
     private <T> CompletableFuture<ChangeResult<T>> changeStored(
@@ -255,7 +285,7 @@ public record AccessTokenLifecycle(
             return declaredInFile(cluster);
         }
         var row = transaction.token(id).orElse(null);
-        if (row == null || !row.cluster().equals(cluster)) {
+        if (row == null || !row.clusters().contains(cluster)) {
             return ChangePlan.notFound();
         }
         return row.revokedEpochMillis() == null
@@ -264,7 +294,8 @@ public record AccessTokenLifecycle(
                         Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
     }
 
-    private static ChangePlan<TokenRow> updatePlan(ChangeAuthor author, TokenRow before, TokenRow after) {
+    private static ChangePlan<TokenRow> updatePlan(
+            ChangeAuthor author, TokenRow before, TokenRow after, List<RuleViolation> warnings) {
         if (after.equals(before)) {
             return ChangePlan.unchanged(before, List.of());
         }
@@ -274,9 +305,12 @@ public record AccessTokenLifecycle(
         description.addFields(change.fields());
         return ChangePlan.changed(
                         after,
-                        List.of(),
+                        warnings,
                         entry(author, before.cluster(), description.toString()),
-                        List.of(changes -> changes.put(after)))
+                        List.of(
+                                changes -> changes.put(after),
+                                changes -> logAlsoIn(
+                                        changes, author, List.of(before, after), _ -> description.toString())))
                 .previewing(ProposedRows.of(after))
                 .recording(
                         change.asUpdateOf(RecordedChange.ObjectKind.TOKEN, before.id(), before.createdEpochMillis()));
@@ -307,11 +341,15 @@ public record AccessTokenLifecycle(
                     .tokenWithDigest(row.digest())
                     .map(TokenRow::id)
                     .filter(other -> !other.equals(row.id()));
+            var description = "revoked token " + row.name() + " (" + row.id() + ")";
             return ChangePlan.changed(
                             revoked,
                             List.of(),
-                            entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
-                            List.of(changes -> twin.ifPresent(changes::removeToken), changes -> changes.put(revoked)))
+                            entry(author, row.cluster(), description),
+                            List.of(
+                                    changes -> twin.ifPresent(changes::removeToken),
+                                    changes -> changes.put(revoked),
+                                    changes -> logAlsoIn(changes, author, List.of(row), _ -> description)))
                     .previewing(ProposedRows.of(revoked))
                     .recording(RecordedTokens.between(List.of(row), List.of(revoked)));
         });
@@ -327,7 +365,7 @@ public record AccessTokenLifecycle(
     /// cluster, as a token that several clusters declare is revoked in all of them.
     private @Nullable TokenRow find(ReadTransaction transaction, ClusterName cluster, String id, long now) {
         var stored = transaction.token(id).orElse(null);
-        if (stored != null && stored.cluster().equals(cluster)) {
+        if (stored != null && stored.clusters().contains(cluster)) {
             return stored;
         }
         var declaredCluster = declared.get().cluster(cluster);
@@ -357,11 +395,29 @@ public record AccessTokenLifecycle(
                 null,
                 token.attributes(),
                 token.bytesPerSecond(),
-                null);
+                null,
+                token.tenantSelection(),
+                List.of());
     }
 
     private static ActivityLogEntry entry(ChangeAuthor author, ClusterName cluster, String description) {
         return author.activityEntry("Cluster", cluster.value(), "UpdatedCluster", description);
+    }
+
+    /// Logs a change at each further cluster of `tokens`, so that a cluster's activity shows all who may send to it.
+    /// Only the entry of the tokens' own cluster can be reverted.
+    ///
+    /// @param description gets the tokens of one such cluster
+    private static void logAlsoIn(
+            ChangeTransaction changes,
+            ChangeAuthor author,
+            List<TokenRow> tokens,
+            Function<List<TokenRow>, String> description) {
+        var byCluster = new TreeMap<ClusterName, List<TokenRow>>();
+        tokens.forEach(token -> token.alsoIn()
+                .forEach(cluster -> byCluster.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(token)));
+        byCluster.forEach((cluster, accepted) -> changes.logActivity(entry(
+                author, cluster, description.apply(accepted) + "; of cluster " + accepted.getFirst().cluster())));
     }
 
     private static String describe(TokenRow row) {
@@ -373,6 +429,11 @@ public record AccessTokenLifecycle(
                 + (listeners.isEmpty() ? "" : "; listeners: " + listeners)
                 + (row.sources().isEmpty() ? "" : "; sources: " + String.join(", ", row.sources()))
                 + (row.attributes().isEmpty() ? "" : "; attributes: " + new TreeMap<>(row.attributes()))
+                + (row.tenantSelection().isEnabled()
+                        ? "; tenant_from: " + row.tenantSelection().tenantFrom() + "; tenants: "
+                                + String.join(", ", row.tenantSelection().tenants())
+                        : "")
+                + (row.alsoIn().isEmpty() ? "" : "; also_in: " + row.alsoIn())
                 + (row.bytesPerSecond() == TokenByteRate.UNLIMITED
                         ? ""
                         : "; bytes_per_second: " + TokenByteRate.format(row.bytesPerSecond()));

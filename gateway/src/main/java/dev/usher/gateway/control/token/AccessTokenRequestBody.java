@@ -8,6 +8,7 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Shape;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
 import dev.usher.gateway.core.model.ClusterName;
@@ -36,7 +37,9 @@ public record AccessTokenRequestBody(
         List<ListenerName> listeners,
         List<IpRange> sources,
         Map<String, String> attributes,
+        TenantSelection tenantSelection,
         long bytesPerSecond,
+        List<ClusterName> alsoIn,
         @Nullable TokenDigest digest) {
 
     /// How long a new token is valid.
@@ -128,13 +131,16 @@ public record AccessTokenRequestBody(
             AccessTokenSettings.LISTENERS,
             AccessTokenSettings.SOURCES,
             TokenAttributes.KEY,
+            TenantSelection.KEY,
             TokenByteRate.KEY,
+            TokenClusters.KEY,
             DIGEST);
 
     public AccessTokenRequestBody {
         listeners = List.copyOf(listeners);
         sources = List.copyOf(sources);
         attributes = Map.copyOf(attributes);
+        alsoIn = List.copyOf(alsoIn);
     }
 
     /// Reads a request body from `section`. A missing name is recorded as a mistake, but a body is still returned,
@@ -163,6 +169,8 @@ public record AccessTokenRequestBody(
                 null,
                 attributes,
                 bytesPerSecond,
-                null);
+                null,
+                tenantSelection,
+                alsoIn);
     }
 }

@@ -21,7 +21,7 @@ public final class RecordedTokens {
 
     private RecordedTokens() {}
 
-    /// Returns the settings of `token` that an update can change: its attributes, its rate limit and its expiry.
+    /// Returns the settings of `token` that an update can change: those of a [TokenChange], and its expiry.
     public static RecordedState settingsOf(TokenRow token) {
         var values = RecordedState.write(TokenChange.KEYS, TokenChange.of(token));
         return new RecordedState(values.put(EXPIRES, expiryOf(token)).getMap(), Map.of());

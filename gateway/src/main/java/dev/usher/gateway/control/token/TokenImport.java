@@ -5,6 +5,7 @@ import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.AccessTokenSettings;
@@ -36,6 +37,7 @@ public final class TokenImport {
     private final Set<TokenDigest> declared;
     private final Set<ListenerName> listeners;
     private final RuleViolationCollector violations;
+    private final TokenClusters furtherClusters;
     private final Set<TokenDigest> digests = new HashSet<>();
 
     /// The result of an import: how many tokens were added, and how many were skipped.
@@ -55,6 +57,7 @@ public final class TokenImport {
                 .collect(Collectors.toSet());
         this.listeners = listeners;
         this.violations = violations;
+        this.furtherClusters = new TokenClusters(records, declaredClusters, violations);
     }
 
     /// Checks the tokens of an import, adds their violations, and returns the rows to store. It leaves out the
@@ -81,10 +84,13 @@ public final class TokenImport {
                 boolean nameTaken = !names.add(row.name()) || records.hasUnrevokedToken(cluster, row.name());
                 AccessTokenRules.check(body, at, nameTaken, listeners, violations);
                 checkDigest(at, row.digest(), "; to import the others, remove the line or entry of " + row.name());
+                furtherClusters.check(at, row, List.of());
                 rows.add(row);
             }
         }
         AccessTokenRules.checkCount(records.unrevokedTokenCount(cluster) + rows.size(), violations);
+        furtherClusters.checkCounts();
+        OlderGatewayRule.check(records.runningGateways(), List.of(), rows, violations);
         return rows;
     }
 
@@ -104,10 +110,14 @@ public final class TokenImport {
     void checkDigest(String at, TokenDigest digest, String remedy) {
         var owner = owner(digest);
         if (owner != null) {
+            boolean inUse = records.tokenWithDigest(digest)
+                    .filter(stored -> stored.revokedEpochMillis() == null && stored.replacedBy() == null)
+                    .isPresent();
             violations.addAt(
                     at + "digest",
                     Code.INVALID_VALUE,
-                    "that of " + owner + " (expected: the digest of a token that is new here)" + remedy);
+                    "that of " + owner + " (expected: the digest of a token that is new here"
+                            + (inUse ? "; a token names its further clusters in also_in" : "") + ")" + remedy);
         }
     }
 

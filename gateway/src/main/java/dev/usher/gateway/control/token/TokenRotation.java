@@ -34,10 +34,11 @@ public record TokenRotation(Duration overlap, AccessTokenRequestBody.@Nullable V
                     "",
                     Code.INVALID_VALUE,
                     "token " + old.name() + " was rotated already (expected: its successor, " + old.replacedBy() + ")");
-        } else if (records.hasUnrevokedToken(old.cluster(), oldName(old))) {
+        } else if (old.clusters().stream().anyMatch(cluster -> records.hasUnrevokedToken(cluster, oldName(old)))) {
             violations.add("", Code.NAME_TAKEN, oldName(old) + " is taken (expected: free, for the old token)");
         }
-        AccessTokenRules.checkCount(records.unrevokedTokenCount(old.cluster()) + 1, violations);
+        old.clusters()
+                .forEach(cluster -> AccessTokenRules.checkCount(records.unrevokedTokenCount(cluster) + 1, violations));
     }
 
     TokenRow successor(TokenRow old, String id, TokenDigest digest, long now) {
@@ -56,7 +57,9 @@ public record TokenRotation(Duration overlap, AccessTokenRequestBody.@Nullable V
                 null,
                 old.attributes(),
                 old.bytesPerSecond(),
-                null);
+                null,
+                old.tenantSelection(),
+                old.alsoIn());
     }
 
     TokenRow predecessor(TokenRow old, String successor, long now) {

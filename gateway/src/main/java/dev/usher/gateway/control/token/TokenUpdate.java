@@ -5,9 +5,12 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
+import dev.usher.gateway.core.model.ClusterName;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,23 +19,27 @@ import org.jspecify.annotations.Nullable;
 /// @param validity how long the token is valid from now on; null to leave its expiry as it is
 public record TokenUpdate(
         Map<String, String> attributes,
+        TenantSelection tenantSelection,
         long bytesPerSecond,
+        List<ClusterName> alsoIn,
         @Nullable Validity validity) {
 
     public static final Section<TokenUpdate> KEYS = Section.of(
             TokenUpdate.class,
             TokenAttributes.KEY,
+            TenantSelection.KEY,
             TokenByteRate.KEY,
+            TokenClusters.KEY,
             AccessTokenRequestBody.VALIDITY.doc("Extends a valid token: how long it is valid from now on."));
 
     /// Returns a request that leaves `row` unchanged.
     static TokenUpdate of(TokenRow row) {
-        return new TokenUpdate(row.attributes(), row.bytesPerSecond(), null);
+        return new TokenUpdate(row.attributes(), row.tenantSelection(), row.bytesPerSecond(), row.alsoIn(), null);
     }
 
     /// Returns `row` with this request applied. Adds a violation if the token cannot be extended as requested.
     TokenRow applyTo(TokenRow row, long now, RuleViolationCollector violations) {
-        var changed = row.withSettings(attributes, bytesPerSecond);
+        var changed = row.withSettings(attributes, tenantSelection, bytesPerSecond).inClusters(row.cluster(), alsoIn);
         if (validity == null) {
             return changed;
         }

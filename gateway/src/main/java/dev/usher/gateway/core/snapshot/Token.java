@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bytesPerSecond the limit on the token's traffic; 0 for no limit
 /// @param jwt the claims and issuer if the token is a JWT; null for a stored token. The digest of a JWT stands
 ///     for its subject, so it outlasts a renewal.
+/// @param ofOtherCluster whether another cluster owns the token, so that `cluster_of: token` chooses that one
 public record Token(
         TokenName name,
         TokenDigest digest,
@@ -31,7 +32,8 @@ public record Token(
         Map<String, String> attributes,
         TenantSelection tenantSelection,
         long bytesPerSecond,
-        @Nullable Jwt jwt) {
+        @Nullable Jwt jwt,
+        boolean ofOtherCluster) {
 
     /// The attribute that names the tenant to which a token belongs.
     public static final String TENANT = "tenant";
@@ -44,6 +46,30 @@ public record Token(
     public Token {
         listeners = Set.copyOf(listeners);
         attributes = Map.copyOf(attributes);
+    }
+
+    /// Creates a token that its cluster owns.
+    public Token(
+            TokenName name,
+            TokenDigest digest,
+            long expiresAtMillis,
+            Set<ListenerName> listeners,
+            @Nullable IpAllowList sources,
+            Map<String, String> attributes,
+            TenantSelection tenantSelection,
+            long bytesPerSecond,
+            @Nullable Jwt jwt) {
+        this(
+                name,
+                digest,
+                expiresAtMillis,
+                listeners,
+                sources,
+                attributes,
+                tenantSelection,
+                bytesPerSecond,
+                jwt,
+                false);
     }
 
     /// Creates a stored token, which is not a JWT, and whose resources name no tenants.
@@ -87,7 +113,17 @@ public record Token(
     public Token withTenant(String tenant) {
         var next = new HashMap<>(attributes);
         next.put(TENANT, tenant);
-        return new Token(name, digest, expiresAtMillis, listeners, sources, next, tenantSelection, bytesPerSecond, jwt);
+        return new Token(
+                name,
+                digest,
+                expiresAtMillis,
+                listeners,
+                sources,
+                next,
+                tenantSelection,
+                bytesPerSecond,
+                jwt,
+                ofOtherCluster);
     }
 
     public boolean hasByteLimit() {

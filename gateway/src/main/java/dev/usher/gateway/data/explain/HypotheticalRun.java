@@ -39,6 +39,7 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.policy.MissingTenant;
 import dev.usher.gateway.data.relay.exportsplit.TypedResource;
+import dev.usher.gateway.data.relay.http.exchange.ExportPaths;
 import dev.usher.gateway.data.relay.http.exportsplit.HeldExport;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.Http2HeadBuilder;
@@ -55,6 +56,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -79,6 +81,7 @@ final class HypotheticalRun {
     private @Nullable AuthenticatedExchange authenticated;
     private @Nullable DirectorChoice choice;
     private @Nullable String detail;
+    private String tenantWords = "";
 
     HypotheticalRun(ListenerContext listener, EventLoopState state, HypotheticalExchange asked) {
         this.listener = listener;
@@ -97,7 +100,7 @@ final class HypotheticalRun {
         cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
         var kind = Explanation.Kind.HYPOTHETICAL;
         var built = new ExplanationBuilder(kind, record(cause, request), state.clusters.currentSnapshot()).build();
-        var stages = built.stages().stream().map(this::withFailures).toList();
+        var stages = built.stages().stream().map(this::withFailures).map(this::withTenant).toList();
         return new Explanation(kind, built.exchange(), stages, withCurrentDetails(built.directors()), null);
     }
 
@@ -112,6 +115,12 @@ final class HypotheticalRun {
                 .describeFailures(routed)
                 .forEach(line -> text.append("; ").append(line));
         return new StageVerdict(verdict.stage(), verdict.verdict(), verdict.cause(), text.toString());
+    }
+
+    private StageVerdict withTenant(StageVerdict verdict) {
+        return verdict.stage() == Explanation.Stage.TOKEN && verdict.verdict() != Explanation.Verdict.NOT_REACHED
+                ? new StageVerdict(verdict.stage(), verdict.verdict(), verdict.cause(), verdict.detail() + tenantWords)
+                : verdict;
     }
 
     /// Builds the head of the request that is asked about. It uses the parser of real requests, so that both
@@ -168,7 +177,10 @@ final class HypotheticalRun {
             token = ofJwt instanceof JwtVerdict.Admitted(var admitted) ? admitted : token(route.cluster());
             result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         }
-        return switch (result) {
+        boolean isExport = request instanceof HttpHead head && ExportPaths.signalOf(head, null) != null;
+        var tenant = new ResourceTenant(isExport ? asked.resource() : Map.of());
+        tenantWords = token == null ? "" : tenant.describe(token);
+        return switch (tenant.applyTo(result, request)) {
             case StageResult.Rejected(var cause, var rejectedRoute, var _, var words, var _) -> {
                 routed = rejectedRoute;
                 boolean namesClusters = words != null

@@ -21,7 +21,8 @@ public record TokenOwner(Cluster cluster, Token token) {
     public static final StageResult<TokenOwner> MISSING = new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING);
     public static final StageResult<TokenOwner> UNKNOWN = new StageResult.Rejected<>(RejectionCause.TOKEN_UNKNOWN);
 
-    /// Returns the clusters that have a token with this digest, even a revoked one, each with that token.
+    /// Returns the clusters that have a token with this digest, even a revoked one, each with that token. A
+    /// cluster that only accepts it by `also_in` is not among them.
     public static List<TokenOwner> allOf(TokenDigest digest, ListenerPolicy listener, ConfigurationSnapshot snapshot) {
         var owners = new ArrayList<TokenOwner>(1);
         for (var name : Objects.requireNonNull(listener.table().tokenOwners()).candidates(digest)) {
@@ -29,7 +30,7 @@ public record TokenOwner(Cluster cluster, Token token) {
             if (cluster != null) {
                 var token = cluster.tokens().find(digest);
                 token = token == null ? cluster.tokens().revoked().find(digest) : token;
-                if (token != null) {
+                if (token != null && !token.ofOtherCluster()) {
                     owners.add(new TokenOwner(cluster, token));
                 }
             }

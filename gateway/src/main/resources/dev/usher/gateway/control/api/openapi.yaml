@@ -1479,7 +1479,7 @@ paths:
     post:
       operationId: rotateToken
       summary: Rotate an access token
-      description: The new token takes the name, scope, attributes and limit. The old one is renamed, and expires after the overlap.
+      description: The new token takes the name and all settings. The old one is renamed, and expires after the overlap.
       tags: [Access]
       x-permissions: [CLUSTER_UPDATE]
       parameters:
@@ -2847,6 +2847,10 @@ components:
         listeners: {type: array, items: {type: string}}
         sources: {type: array, items: {type: string}}
         attributes: {type: object, additionalProperties: {type: string}}
+        tenant_from: {type: string, description: The resource attribute that names the tenant; absent if there is none}
+        tenants: {type: array, items: {type: string}, description: The tenants that it may name}
+        also_in: {type: array, items: {type: string}, description: The further clusters that accept and list the token}
+        cluster: {type: string, description: "Of a token with `also_in`: its own cluster"}
         bytes_per_second: {type: string, description: Absent if unlimited}
         requests: {type: [integer, "null"], description: "Requests, streams and TCP connections at all gateways; null if unknown"}
         bytes: {type: [integer, "null"], description: What they sent without headers; null if unknown}

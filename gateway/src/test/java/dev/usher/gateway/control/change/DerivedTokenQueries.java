@@ -17,7 +17,7 @@ interface DerivedTokenQueries extends ReadTransaction {
     @Override
     default int unrevokedTokenCount(ClusterName cluster) {
         return (int) tokens().stream()
-                .filter(token -> token.cluster().equals(cluster))
+                .filter(token -> token.clusters().contains(cluster))
                 .count();
     }
 
@@ -25,7 +25,7 @@ interface DerivedTokenQueries extends ReadTransaction {
     default boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
         return tokens().stream()
                 .anyMatch(
-                        token -> token.cluster().equals(cluster) && token.name().equals(name));
+                        token -> token.clusters().contains(cluster) && token.name().equals(name));
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.SidecarCoordination;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -262,7 +263,9 @@ class ClusterMergerTest {
                 lastUsed,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 
     private static TokenRow revoked(TokenDigest digest) {
@@ -279,6 +282,8 @@ class ClusterMergerTest {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
@@ -35,7 +36,7 @@ class IndexedTokensTest {
 
     @Test
     void theFirstToExpireFollowsTheClockInBothDirections() {
-        assertThat(Stream.of(5, 19, 20, 40, 5).map(now -> ids(tokens.firstToExpire(now))))
+        assertThat(Stream.of(5, 19, 20, 40, 5).map(now -> ids(List.copyOf(tokens.firstToExpire(now).values()))))
                 .containsExactly("2", "2", "1", "", "2");
     }
 
@@ -57,6 +58,8 @@ class IndexedTokensTest {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 }

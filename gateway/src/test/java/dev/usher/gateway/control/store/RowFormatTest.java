@@ -3,6 +3,7 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -56,7 +57,9 @@ class RowFormatTest {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
         var columns = new HashMap<>(RowFormat.TOKEN.toColumns().apply(token));
         columns.put(column, value);
         var reader = new TolerantRowReader();

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.SidecarCoordination;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -216,7 +217,9 @@ class StoreCopyFileTest {
                                 null,
                                 Map.of(),
                                 0,
-                                null),
+                                null,
+                                TenantSelection.NONE,
+                                List.of()),
                         new TokenRow(
                                 "b2",
                                 EAST,
@@ -230,7 +233,9 @@ class StoreCopyFileTest {
                                 11L,
                                 Map.of(),
                                 0,
-                                null)),
+                                null,
+                                TenantSelection.NONE,
+                                List.of())),
                 List.of(
                         new DeviceRow("fw-1", "firewall", null, null, WEST, 1, 12),
                         new DeviceRow("fw-2", "firewall", null, director, null, 1, 13)),

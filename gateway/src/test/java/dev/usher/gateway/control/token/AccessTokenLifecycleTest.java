@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.change.ChangeAuthor;
@@ -11,16 +12,20 @@ import dev.usher.gateway.control.change.MemoryStore;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.control.store.TokenSourcesColumn;
 import dev.usher.gateway.control.token.AccessTokenLifecycle.CreatedToken;
 import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenValue;
+import dev.usher.gateway.core.net.IpRange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,6 +90,20 @@ class AccessTokenLifecycleTest {
     void aTokenExpiresByTheCalendarInUtc(Instant created, Validity validity, @Nullable Instant expires) {
         assertThat(AccessTokenRules.expiry(created.toEpochMilli(), validity))
                 .isEqualTo(expires == null ? null : expires.toEpochMilli());
+    }
+
+    @Test
+    void aRelaysTokenWaitsForTheUpgradeOfAllGatewaysAndIsRefusedByOneThatReturns() {
+        var relay = "{\"name\": \"relay\", \"tenant_from\": \"ns\", \"tenants\": [\"*\"]}";
+        store.setRunningGateways(new RunningGateway("edge-1", Since.PREVIOUS_RELEASE));
+        assertThat(refused(create(relay))).singleElement().asString().contains("tenant_from", "edge-1");
+
+        store.setRunningGateways(new RunningGateway("edge-1", Since.THIS_RELEASE));
+        var sources = TokenSourcesColumn.itemsOf(done(create(relay)).token());
+
+        // The previous release accepts no token with a source that it cannot parse.
+        assertThat(sources).containsExactly("tenant_from=ns tenants=*");
+        assertThatIllegalArgumentException().isThrownBy(() -> IpRange.parse(sources.getFirst()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.control.token.TokenRevocationAwaiter.ClosedConnections;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -256,7 +257,9 @@ class TokenRevocationAwaiterIT {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 
     private static <T> T join(CompletableFuture<T> result) {

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.store.sql.SqlStore;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -216,7 +217,9 @@ class TokenUseRecorderIT {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 
     private static TokenDigest digest(long number) {

@@ -41,7 +41,11 @@ public record ResourceReader(AdminApiClient client, String cluster, boolean only
         for (var name : cluster.isEmpty() ? names(all(ResourceKind.CLUSTER)) : List.of(cluster)) {
             if (tokens.size() < limit) {
                 AdminApiClient.items(client.getList("/clusters/" + name + "/tokens" + query, limit - tokens.size()))
-                        .forEach(token -> tokens.add(token.put("cluster", name)));
+                        .stream()
+                        .map(token -> token.put("cluster", token.getString("cluster", name)))
+                        // Several clusters list a token with `also_in`.
+                        .filter(token -> !cluster.isEmpty() || name.equals(token.getString("cluster")))
+                        .forEach(tokens::add);
             }
         }
         var page = JsonObject.of("items", tokens);

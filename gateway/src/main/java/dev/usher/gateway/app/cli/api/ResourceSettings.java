@@ -92,6 +92,9 @@ public final class ResourceSettings {
         }
         if (kind == ResourceKind.TOKEN) {
             entry.getMap().putIfAbsent("bytes_per_second", null);
+            if (entry.containsKey("tenants")) {
+                entry.getMap().putIfAbsent("tenant_from", null);
+            }
         }
         if (kind != ResourceKind.CLUSTER) {
             return entry;

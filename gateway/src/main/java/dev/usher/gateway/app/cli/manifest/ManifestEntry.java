@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One object in a manifest, which is a YAML file with the lists `directors`, `clusters`, `devices` and
 /// `tokens`.
@@ -86,7 +87,11 @@ public record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument
         entries.forEach(ManifestEntry::cleanComparedValues);
         var withTokens = entries.stream()
                 .filter(entry -> entry.kind == ResourceKind.TOKEN)
-                .map(entry -> entry.settings.getString("cluster"))
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(entry.settings.getString("cluster")),
+                        entry.settings.getValue("also_in") instanceof JsonArray further
+                                ? further.stream().map(String::valueOf)
+                                : Stream.empty()))
                 .collect(Collectors.toSet());
         entries.stream()
                 .filter(entry -> entry.kind == ResourceKind.CLUSTER)

@@ -155,7 +155,10 @@ final class ManifestPlanner {
                 .queryJson(entry.settings()));
         boolean resolved = switch (reason.code()) {
             case "cluster_unknown", "cluster_not_found" ->
-                entries.containsKey("cluster " + entry.settings().getValue("cluster"));
+                entries.containsKey("cluster "
+                        + (reason.pointer().startsWith("/also_in/")
+                                ? name
+                                : entry.settings().getValue("cluster")));
             case "director_unknown" -> entries.containsKey("director " + name);
             case "director_not_connected" -> true;
             default -> false;
@@ -266,14 +269,17 @@ final class ManifestPlanner {
         try {
             return client.send("PATCH", entry.kind().path(current) + DRY_RUN, body, current.getLong("revision"));
         } catch (AdminApiException refusal) {
-            if (entry.kind() != ResourceKind.DEVICE) {
+            if (entry.kind().hasTraffic()) {
                 throw refusal;
             }
-            // A Device may move to a cluster or Director that is still to be created.
+            // A Device or a token may name a cluster or Director that is still to be created.
             reasons(refusal).stream()
                     .filter(reason -> !isResolvedByManifest(entry, reason, new ArrayList<>()))
                     .forEach(reason -> mistakes.add(entry.mistake(reason.pointer(), reason.problem())));
-            return ResourceSettings.pick(current, "name", "type").mergeIn(body);
+            var kept = entry.kind() == ResourceKind.TOKEN
+                    ? ResourceSettings.pick(current, TokenChange.KEYS)
+                    : ResourceSettings.pick(current, "name", "type");
+            return kept.mergeIn(body);
         }
     }
 

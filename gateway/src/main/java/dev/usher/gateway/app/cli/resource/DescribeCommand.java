@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli.resource;
 
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import dev.usher.gateway.app.cli.api.NamedObjectsCommand;
 import dev.usher.gateway.app.cli.api.ResourceKind;
 import dev.usher.gateway.app.cli.api.ResourceReader;
@@ -12,6 +14,7 @@ import dev.usher.gateway.app.cli.printer.TrafficColumns;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.core.config.process.LogSettings.Format;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,6 +95,12 @@ public final class DescribeCommand extends NamedObjectsCommand {
         if (token.getValue("attributes") instanceof JsonObject attributes && !attributes.isEmpty()) {
             text += section("Attributes", TextTable.format(attributes));
         }
+        if (token.getValue("tenant_from") instanceof String attribute) {
+            text += section("Tenants from " + escapeLine(attribute), line(token.getJsonArray("tenants")));
+        }
+        if (token.getValue("also_in") instanceof JsonArray clusters && !clusters.isEmpty()) {
+            text += section("Also in", line(clusters));
+        }
         if (token.containsKey("senders")) {
             var senders = new JsonObject();
             AdminApiClient.objects(token, "senders")
@@ -100,6 +109,10 @@ public final class DescribeCommand extends NamedObjectsCommand {
                     "Still used by", senders.isEmpty() ? "nobody since its rotation\n" : TextTable.format(senders));
         }
         return text;
+    }
+
+    private static String line(JsonArray items) {
+        return escapeLine(TextTable.joined(items)) + "\n";
     }
 
     private static String poolSections(JsonObject cluster) {

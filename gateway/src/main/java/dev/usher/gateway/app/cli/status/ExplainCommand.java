@@ -94,7 +94,7 @@ public final class ExplainCommand extends ApiCommand {
     @Option(
             names = "--resource",
             paramLabel = "NAME=VALUE",
-            description = "Tells which Director gets the OTLP resource with this attribute; may be repeated."
+            description = "Tells the tenant and the Director of the OTLP resource with this attribute; may be repeated."
                     + " The defaults are those of --trace-id.")
     private List<String> resource = new ArrayList<>();
 

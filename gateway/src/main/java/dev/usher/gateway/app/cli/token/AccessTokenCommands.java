@@ -76,6 +76,29 @@ public final class AccessTokenCommands {
         private List<String> attributes = new ArrayList<>();
 
         @Option(
+                names = "--tenant-from",
+                paramLabel = "ATTRIBUTE",
+                description = "The resource attribute that names the tenant, such as k8s.namespace.name.")
+        private @Nullable String tenantFrom;
+
+        @Option(
+                names = "--tenants",
+                preprocessor = TypedArguments.CommaList.class,
+                split = ",",
+                paramLabel = "TENANT",
+                description = "The tenants that --tenant-from may name, such as 'shop,team-*'; may be repeated.")
+        private List<String> tenants = new ArrayList<>();
+
+        @Option(
+                names = "--also-in",
+                preprocessor = TypedArguments.CommaList.class,
+                split = ",",
+                paramLabel = "CLUSTER",
+                converter = NameConverter.class,
+                description = "A further stored cluster that accepts the token; may be repeated.")
+        private List<String> alsoIn = new ArrayList<>();
+
+        @Option(
                 names = "--bytes-per-second",
                 paramLabel = "SIZE",
                 description = "A token's limit at each gateway, such as 10MiB. Default: unlimited.")
@@ -96,6 +119,8 @@ public final class AccessTokenCommands {
         public final JsonObject body(String name, Map<String, String> ownAttributes) {
             requireValue("--listener", listeners);
             requireValue("--source", sources);
+            requireValue("--tenants", tenants);
+            requireValue("--also-in", alsoIn);
             var body = new JsonObject()
                     .put("name", name)
                     .put("expires", expires.toString())
@@ -105,6 +130,13 @@ public final class AccessTokenCommands {
             all.putAll(ownAttributes);
             if (!all.isEmpty()) {
                 body.put("attributes", all);
+            }
+            // A gateway of the previous release would refuse these keys even without values.
+            if (tenantFrom != null || !tenants.isEmpty()) {
+                body.put("tenant_from", tenantFrom).put("tenants", new JsonArray(tenants));
+            }
+            if (!alsoIn.isEmpty()) {
+                body.put("also_in", new JsonArray(alsoIn));
             }
             return bytesPerSecond == null ? body : body.put("bytes_per_second", bytesPerSecond);
         }

@@ -30,7 +30,7 @@ public final class TokenListReader {
     /// Matches the column names that are refused as token attributes, such as `expires` or `secret`. As
     /// attributes they would restrict nothing, or show a secret to every reader.
     private static final Pattern NO_ATTRIBUTE = Pattern.compile(
-            "expir.*|valid_(until|to)|sources?|listeners?|bytes_per_second|value|(.*_)?(token(_value)?|secret|password|guid)|(api_?)?key");
+            "expir.*|valid_(until|to)|sources?|listeners?|bytes_per_second|tenant_from|tenants|also_in|value|(.*_)?(token(_value)?|secret|password|guid)|(api_?)?key");
 
     /// Matches the names of columns that hold a token's state, such as `status` or `revoked`. They are refused,
     /// as such a column may mark a row whose token must not work.
@@ -140,7 +140,7 @@ public final class TokenListReader {
         if (NO_ATTRIBUTE.matcher(TypedText.keyword(name)).matches()) {
             throw mistake(
                     ": column " + name,
-                    "only name, digest and attributes; give expiry, sources, listeners and limit by flags, and leave secrets out");
+                    "only name, digest and attributes; give expiry, sources and other settings by flags, and leave secrets out");
         }
         if (!NameSyntax.isValid(name) || (!name.equals(PAIRS_COLUMN) && Collections.frequency(columns, name) > 1)) {
             throw mistake(": column " + name, "each heading once, of " + NameSyntax.EXPECTED);
@@ -197,6 +197,11 @@ public final class TokenListReader {
             throw mistake(
                     ": attributes",
                     "NAME=VALUE, each name once and a value with spaces in quotes; or a header such as name,digest,tenant");
+        }
+        for (var key : List.of("tenant_from", "also_in")) {
+            if (attributes.containsKey(key)) {
+                throw mistake(": attribute " + key, "no such attribute; give that setting by flags");
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import java.util.List;
@@ -33,6 +34,16 @@ public final class OlderGatewayRule {
             List<RunningGateway> gateways,
             DirectorSettings before,
             DirectorSettings after,
+            RuleViolationCollector violations) {
+        check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
+    }
+
+    /// Adds a violation for each setting of the tokens `after` that a running gateway of an older version cannot
+    /// read. A setting that the tokens `before` have already only gives a warning.
+    public static void check(
+            List<RunningGateway> gateways,
+            List<TokenRow> before,
+            List<TokenRow> after,
             RuleViolationCollector violations) {
         check(gateways, SettingsLevels.needed(before), SettingsLevels.needed(after), violations);
     }

@@ -15,6 +15,7 @@ import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -155,11 +156,24 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     @Override
     public void removeCluster(ClusterName name) {
         new SqlRolloutRowWriter(sql, counters, ticker).removeAll(name);
+        leaveTokensToOtherClusters(name);
         removeTokens("cluster", name);
         sql.update("delete from drain where director in (select director from member where cluster = ?)", name);
         sql.update("delete from member where cluster = ?", name);
         if (sql.update("delete from cluster where name = ?", name) > 0) {
             counters.markClustersChanged();
+        }
+    }
+
+    /// Takes a cluster out of the tokens that other clusters accept too, so that those go on accepting them.
+    private void leaveTokensToOtherClusters(ClusterName removed) {
+        var query = "select * from token where (cluster = ? and also_in is not null) or (" + ALSO_IN + ")";
+        for (var token : rows(RowFormat.TOKEN, query, removed, alsoInPattern(removed))) {
+            var rest = new ArrayList<>(token.clusters());
+            rest.remove(removed);
+            if (!rest.isEmpty()) {
+                put(token.inClusters(rest.removeFirst(), rest));
+            }
         }
     }
 

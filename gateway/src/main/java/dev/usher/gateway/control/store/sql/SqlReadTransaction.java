@@ -45,6 +45,9 @@ import java.util.stream.Gatherers;
 /// *Confined to the transaction's thread.*
 class SqlReadTransaction implements ReadTransaction {
 
+    /// The condition that a token's `also_in` has a cluster. Its first part lets the database use an index.
+    static final String ALSO_IN = "also_in is not null and also_in like ? escape '!'";
+
     private static final int IDS_PER_QUERY = 1000;
 
     /// How long after its last heartbeat a gateway counts as active. Every release sends one each 2 s.
@@ -151,7 +154,12 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final List<TokenRow> tokens(ClusterName cluster) {
-        return rows(RowFormat.TOKEN, "select * from token where cluster = ? order by created desc, id desc", cluster);
+        return rows(
+                RowFormat.TOKEN,
+                "select * from token where cluster = ? union all select * from token where " + ALSO_IN
+                        + " order by created desc, id desc",
+                cluster,
+                alsoInPattern(cluster));
     }
 
     @Override
@@ -176,14 +184,23 @@ class SqlReadTransaction implements ReadTransaction {
 
     @Override
     public final int unrevokedTokenCount(ClusterName cluster) {
-        var query = "select count(*) as tokens from token where cluster = ? and revoked is null";
-        return sql.list(query, row -> row.intNumber("tokens"), cluster).getFirst();
+        var count = "(select count(*) from token where revoked is null and ";
+        var query = "select " + count + "cluster = ?) + " + count + ALSO_IN + ") as tokens";
+        return sql.list(query, row -> row.intNumber("tokens"), cluster, alsoInPattern(cluster))
+                .getFirst();
     }
 
     @Override
     public final boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
-        var query = "select id from token where cluster = ? and name = ? and revoked is null";
-        return sql.findFirst(query, _ -> true, cluster, name).isPresent();
+        var named = "select id from token where name = ? and revoked is null and ";
+        var query = named + "cluster = ? union all " + named + ALSO_IN;
+        return sql.findFirst(query, _ -> true, name, cluster, name, alsoInPattern(cluster))
+                .isPresent();
+    }
+
+    /// Returns the value for [#ALSO_IN].
+    static String alsoInPattern(ClusterName cluster) {
+        return "%\"" + cluster.value().replace("_", "!_") + "\"%";
     }
 
     @Override
@@ -451,7 +468,7 @@ class SqlReadTransaction implements ReadTransaction {
                 .findFirst();
     }
 
-    private <T> List<T> rows(RowFormat<T> format, String query, Object... values) {
+    final <T> List<T> rows(RowFormat<T> format, String query, Object... values) {
         return sql.list(query, row -> reader.read(format, row), values).stream()
                 .flatMap(Optional::stream)
                 .toList();

@@ -1,6 +1,8 @@
 package dev.usher.gateway.control.store.sql;
 
 import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.control.store.TokenSourcesColumn;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +24,8 @@ record SqlTokenDifference(List<TokenRow> unchanged, List<String> otherIds) {
             select id, last_used, cluster || ' ' || name || ' ' || digest || ' ' || created
             || ' ' || coalesce(cast(expires as text), 'null') || ' ' || coalesce(cast(revoked as text), 'null')
             || ' ' || listeners || ' ' || sources || ' ' || coalesce(attributes, 'null')
-              || ' ' || coalesce(bytes_per_second, 0) || ' ' || coalesce(replaced_by, 'null') as content from token""";
+              || ' ' || coalesce(bytes_per_second, 0) || ' ' || coalesce(replaced_by, 'null')
+              || ' ' || coalesce(also_in, '[]') as content from token""";
 
     static SqlTokenDifference read(SqlStatementRunner sql, List<TokenRow> known) {
         var positions = HashMap.<String, Integer>newHashMap(known.size());
@@ -52,8 +55,9 @@ record SqlTokenDifference(List<TokenRow> unchanged, List<String> otherIds) {
                 : token.listeners().stream().sorted().map(ListenerName::value).toList();
         return token.cluster() + " " + token.name() + " " + token.digest() + " " + token.createdEpochMillis() + " "
                 + token.expiresEpochMillis() + " " + token.revokedEpochMillis() + " " + json(listeners) + " "
-                + json(token.sources()) + " " + token.attributesJson() + " " + token.bytesPerSecond() + " "
-                + token.replacedBy();
+                + json(TokenSourcesColumn.itemsOf(token)) + " " + token.attributesJson() + " " + token.bytesPerSecond() + " "
+                + token.replacedBy() + " "
+                + json(token.alsoIn().stream().map(ClusterName::value).toList());
     }
 
     /// Returns `items` as a JSON list of texts. It escapes nothing, as names and addresses need no escapes.

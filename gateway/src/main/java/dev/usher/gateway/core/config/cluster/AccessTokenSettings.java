@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param expires when it expires; null for never
 /// @param sources the source addresses from which it is valid; empty for all
 /// @param listeners the listeners at which it is valid; empty for all
+/// @param ofOtherCluster whether it is a stored token of another cluster, whose `also_in` names this one
 public record AccessTokenSettings(
         TokenName name,
         TokenDigest digest,
@@ -35,7 +36,8 @@ public record AccessTokenSettings(
         Set<ListenerName> listeners,
         Map<String, String> attributes,
         TenantSelection tenantSelection,
-        long bytesPerSecond) {
+        long bytesPerSecond,
+        boolean ofOtherCluster) {
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
@@ -70,6 +72,7 @@ public record AccessTokenSettings(
                     TokenAttributes.KEY,
                     TenantSelection.KEY,
                     TokenByteRate.KEY)
+            .fixed("ofOtherCluster", false)
             .derive("expires", values -> values.get(EXPIRES).orElse(null))
             .getter("expires", token -> Optional.ofNullable(token.expires));
 

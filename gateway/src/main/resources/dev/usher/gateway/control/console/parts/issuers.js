@@ -6,7 +6,7 @@ import { field } from '../ui/form.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { confirmLockout, dryRun, pendingLockout } from './lockout.js';
 import { warningsOf } from './object-dialog.js';
-import { lines } from './token-dialogs.js';
+import { lines, tenantFields, tenantText, typedTenants } from './token-dialogs.js';
 import { readAttributes } from './typed-tokens.js';
 
 /**
@@ -17,6 +17,8 @@ import { readAttributes } from './typed-tokens.js';
  * @property {string} audience
  * @property {string[]} subjects
  * @property {Record<string, string | {claim: string}>} attributes
+ * @property {string} [tenant_from]
+ * @property {string[]} [tenants]
  * @property {string} [bytes_per_second]
  * @property {string} [keys_url]
  * @property {string} [ca]
@@ -77,11 +79,14 @@ function issuerCell({ issuer, audience, audience_claim: claim = 'aud', proxy }) 
 }
 
 /** @param {Issuer} issuer */
-function subjectCell({ subjects, subject_claim: claim = 'sub', attributes }) {
+function subjectCell(issuer) {
+  const { subjects, subject_claim: claim = 'sub', attributes } = issuer;
   const described = Object.entries(attributes).map(([name, from]) =>
     typeof from === 'string' ? `${name}=${from}` : `${name} from ${from.claim}`,
   );
   if (claim !== 'sub') described.unshift(`subject from ${claim}`);
+  const selected = tenantText(issuer);
+  if (selected) described.push(selected);
   return html`${subjects.join(', ')}<br />${muted(described.join(', '))}`;
 }
 
@@ -117,6 +122,8 @@ function askForIssuer(cluster, name) {
     values: {
       ...Object.fromEntries(TEXTS.map((key) => [at + key, before?.[key]])),
       [`${at}subjects`]: before?.subjects.join('\n'),
+      [`${at}tenant_from`]: before?.tenant_from,
+      [`${at}tenants`]: before?.tenants?.join(', '),
       claims: asLines(claims),
       fixed: asLines(fixed),
     },
@@ -132,6 +139,7 @@ function askForIssuer(cluster, name) {
         hint: 'Optional. One on each line, such as tenant=/kubernetes.io/namespace',
       })}
       ${field(form, 'fixed', 'Fixed attributes', { rows: 1, hint: 'Optional. One on each line, such as region=eu' })}
+      ${tenantFields(form, at)}
       ${field(form, `${at}keys_url`, 'URL of the keys', { hint: 'Optional. Otherwise found by discovery' })}
       ${field(form, `${at}ca`, 'Certificate authority', { rows: 1, hint: 'Optional. PEM, for the server of the keys' })}
       ${field(form, `${at}proxy`, 'Proxy', { hint: 'Optional. For the keys, as http://USER:PASSWORD@HOST:PORT' })}
@@ -143,6 +151,7 @@ function askForIssuer(cluster, name) {
         ...Object.fromEntries(TEXTS.map((key) => [key, form.text(at + key)])),
         subjects: lines(form, `${at}subjects`),
         attributes: typedAttributes(form, before),
+        ...typedTenants(form, at),
       };
       const next = [...issuers.slice(0, index), typed, ...issuers.slice(index + 1)];
       const { lockout } = await patch(dryRun, cluster, next);

@@ -12,7 +12,9 @@ import { confirmSenders } from './warnings.js';
 
 /**
  * @typedef {import('../ui/form.js').Form} Form
- * @typedef {{id: string, name: string, attributes?: Record<string, string>, bytes_per_second?: string}} Token
+ * @typedef {{tenant_from?: string, tenants?: string[]}} TenantSelection
+ * @typedef {{id: string, name: string, attributes?: Record<string, string>, bytes_per_second?: string}} Basics
+ * @typedef {Basics & TenantSelection & {also_in?: string[]}} Token
  */
 
 const OVERLAPS = { '0s': 'Now', '1h': 'In 1 hour', '24h': 'In 1 day', '168h': 'In 7 days', '720h': 'In 30 days' };
@@ -71,7 +73,13 @@ export const askToImport = (cluster) =>
 export const askToEditToken = (path, token) =>
   openDialog({
     title: `Edit ${token.name}`,
-    values: { '/attributes': attributeTexts(token).join('\n'), '/bytes_per_second': token.bytes_per_second ?? '' },
+    values: {
+      '/attributes': attributeTexts(token).join('\n'),
+      '/tenant_from': token.tenant_from ?? '',
+      '/tenants': token.tenants?.join(', '),
+      '/also_in': token.also_in?.join(', '),
+      '/bytes_per_second': token.bytes_per_second ?? '',
+    },
     body: changeableFields,
     confirm: 'Save',
     async run(/** @type {Form} */ form) {
@@ -119,7 +127,7 @@ export function askToRotate(path, { id, name }, created) {
     title: `Rotate ${name}?`,
     values: { '/overlap': '168h' },
     body: (/** @type {Form} */ form) => html`
-      <p>A new token takes its name, scope, attributes and limit. The list shows who still uses the old one.</p>
+      <p>A new token takes its name and all its settings. The list shows who still uses the old one.</p>
       ${field(form, '/overlap', 'The old token ends', { options: OVERLAPS })}
       ${form.get('/overlap') === '0s' ? previewOfEnd() : nothing}
     `,
@@ -157,6 +165,8 @@ function scope(form) {
 /** @param {Form} form */
 const changeableFields = (form) => html`
   ${field(form, '/attributes', 'Attributes', { rows: 2, hint: 'Optional. One on each line, such as tenant=acme' })}
+  ${tenantFields(form, '/')}
+  ${field(form, '/also_in', 'Also in these clusters', { hint: 'Optional. Further stored clusters, with commas' })}
   ${field(form, '/bytes_per_second', 'Bytes a second', { hint: 'Optional. A limit at each gateway, such as 10MiB' })}
 `;
 
@@ -167,7 +177,36 @@ const changeableFields = (form) => html`
 const changes = (form, token) => ({
   attributes: readAttributes(lines(form, '/attributes'), token?.attributes),
   bytes_per_second: form.text('/bytes_per_second') ?? 'unlimited',
+  ...typedTenants(form, '/'),
+  also_in: words(form, '/also_in'),
 });
+
+/**
+ * @param {Form} form
+ * @param {string} at the pointer of the token or issuer, with a closing slash
+ */
+export const tenantFields = (form, at) => html`
+  ${field(form, `${at}tenant_from`, 'Tenant from', { hint: 'Optional. A resource attribute, such as k8s.namespace.name' })}
+  ${field(form, `${at}tenants`, 'Allowed tenants', { hint: 'What that attribute may name, such as shop, team-*' })}
+`;
+
+/**
+ * @param {Form} form
+ * @param {string} at
+ */
+export const typedTenants = (form, at) => ({
+  tenant_from: form.text(`${at}tenant_from`) ?? null,
+  tenants: words(form, `${at}tenants`),
+});
+
+/** @param {TenantSelection} selection */
+export const tenantText = ({ tenant_from: from, tenants = [] }) => from && `Tenant from ${from}: ${tenants.join(', ')}`;
+
+/**
+ * @param {Form} form
+ * @param {string} pointer
+ */
+const words = (form, pointer) => (form.text(pointer) ?? '').split(/[\s,;]+/).filter(Boolean);
 
 /**
  * @param {Form} form

@@ -10,7 +10,15 @@ import { clusterPage } from '../parts/cluster-header.js';
 import { issuerSection } from '../parts/issuers.js';
 import { dryRun, pendingLockout } from '../parts/lockout.js';
 import { ALLOWED, DENIED, sourceEditor, sourcesToSave, sourceTable } from '../parts/source-list.js';
-import { askForToken, askToEditToken, askToExtend, askToImport, askToRotate, attributeTexts } from '../parts/token-dialogs.js';
+import {
+  askForToken,
+  askToEditToken,
+  askToExtend,
+  askToImport,
+  askToRotate,
+  attributeTexts,
+  tenantText,
+} from '../parts/token-dialogs.js';
 import { newTokenNotice } from '../ui/copy.js';
 import { button, muted, notice, setting, status, table } from '../ui/elements.js';
 import { PagedList, searchBox } from '../ui/list.js';
@@ -176,6 +184,8 @@ function details(token) {
   const senders = token.senders?.map((each) => `${each.address} (${time(each.last_seen_at)})`);
   return [
     attributeTexts(token).join(', '),
+    tenantText(token),
+    token.cluster && `In the clusters ${listing([token.cluster, ...token.also_in])}`,
     token.bytes_per_second && `At most ${token.bytes_per_second} a second`,
     senders && (senders.length ? `Rotated; used by ${listing(senders)}` : 'Rotated; not used since'),
   ]
@@ -201,13 +211,13 @@ function expiry(token) {
     : status('warning', `${date(token.expires_at)}, within ${count(days, 'day')}`);
 }
 
-function askToRevoke(path, { id, name, connections }) {
+function askToRevoke(path, { id, name, connections, cluster, also_in: alsoIn }) {
   const preview = pendingLockout(dryRun('DELETE', `${path}/${encodeURIComponent(id)}`));
   openDialog({
     title: `Revoke ${name}?`,
     body: () => html`
       <p>
-        Whoever sends this token is refused from now on.
+        Whoever sends this token is refused from now on${cluster ? `, at ${listing([cluster, ...alsoIn])}` : nothing}.
         ${connections ? `That closes ${count(connections, 'connection')}.` : nothing} This cannot be undone.
       </p>
       ${preview()}

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.TokenRow;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -34,7 +35,9 @@ abstract class AnyStoreCopyIT extends AnyStoreActivityLogIT {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                new TenantSelection("k8s.namespace.name", List.of("shop", "team-*")),
+                List.of(new ClusterName("east")));
         var used = token("c", "west", "used", 2);
         var leaked = token("d", "west", "leaked", 3);
         var added = token("a", "west", "added", 4);
@@ -55,5 +58,25 @@ abstract class AnyStoreCopyIT extends AnyStoreActivityLogIT {
         assertThat(after.get(3).digest()).isSameAs(before.tokens().get(3).digest());
         int unrevoked = read(records -> records.unrevokedTokenCount(kept.cluster()));
         assertThat(unrevoked).isEqualTo(3);
+    }
+
+    @Test
+    void aClusterHasTheTokensThatNameItInAlsoIn() throws Exception {
+        var east = new ClusterName("a_b");
+        var shared = token("a", "west", "shop", 1).inClusters(new ClusterName("west"), List.of(east));
+        var ofLookalike = token("b", "west", "pay", 2).inClusters(shared.cluster(), List.of(new ClusterName("a-b")));
+        var own = token("c", "a_b", "own", 3);
+        change(records -> List.of(shared, ofLookalike, own).forEach(records::put));
+
+        List<Object> found = read(records -> List.of(
+                records.tokens(east),
+                records.unrevokedTokenCount(east),
+                records.hasUnrevokedToken(east, shared.name()),
+                records.hasUnrevokedToken(east, ofLookalike.name())));
+        change(records -> records.removeCluster(shared.cluster()));
+
+        assertThat(found).containsExactly(List.of(own, shared), 2, true, false);
+        List<TokenRow> left = read(records -> records.tokens(east));
+        assertThat(left).containsExactly(own, shared.inClusters(east, List.of()));
     }
 }

@@ -11,6 +11,7 @@ import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.SidecarCoordination;
+import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -95,7 +96,9 @@ public final class SampleRows {
                 null,
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 
     static TokenRow revoked(TokenRow token, long at) {
@@ -112,7 +115,9 @@ public final class SampleRows {
                 token.lastUsedEpochMillis(),
                 Map.of(),
                 0,
-                null);
+                null,
+                TenantSelection.NONE,
+                List.of());
     }
 
     static ActivityLogEntry entry(String type, String object, String action, String description) {

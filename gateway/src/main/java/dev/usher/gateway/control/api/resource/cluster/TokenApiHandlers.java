@@ -25,6 +25,7 @@ import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.control.token.TokenListItem;
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
@@ -60,6 +61,7 @@ public record TokenApiHandlers(
     private record TokenResponse(
             String id,
             TokenName name,
+            @OmittedIfNull @Nullable ClusterName cluster,
             String source,
             @Nullable Long createdEpochMillis,
             @Nullable Long expiresEpochMillis,
@@ -69,6 +71,9 @@ public record TokenApiHandlers(
             Set<ListenerName> listeners,
             List<String> sources,
             Map<String, String> attributes,
+            @OmittedIfNull @Nullable String tenantFrom,
+            List<String> tenants,
+            List<ClusterName> alsoIn,
             @OmittedIfNull @Nullable String bytesPerSecond,
             @Nullable Long requests,
             @Nullable Long bytes,
@@ -90,6 +95,9 @@ public record TokenApiHandlers(
             Set<ListenerName> listeners,
             List<String> sources,
             Map<String, String> attributes,
+            @OmittedIfNull @Nullable String tenantFrom,
+            List<String> tenants,
+            List<ClusterName> alsoIn,
             @OmittedIfNull @Nullable String bytesPerSecond,
             @OmittedIfNull @Nullable OldToken replaces,
             @OmittedIfNull @Nullable String note) {}
@@ -218,6 +226,9 @@ public record TokenApiHandlers(
                 new TreeSet<>(token.listeners()),
                 token.sources(),
                 new TreeMap<>(token.attributes()),
+                token.tenantSelection().tenantFrom(),
+                token.tenantSelection().tenants(),
+                token.alsoIn(),
                 limit(token),
                 old == null ? null : new OldToken(old.id(), old.name(), old.endEpochMillis()),
                 value == null ? null : SHOWN_ONCE);
@@ -320,6 +331,7 @@ public record TokenApiHandlers(
         return new TokenResponse(
                 row.id(),
                 row.name(),
+                row.alsoIn().isEmpty() ? null : row.cluster(),
                 token.declared() ? "yaml" : "api",
                 token.declared() ? null : row.createdEpochMillis(),
                 row.expiresEpochMillis(),
@@ -329,6 +341,9 @@ public record TokenApiHandlers(
                 new TreeSet<>(row.listeners()),
                 row.sources(),
                 new TreeMap<>(row.attributes()),
+                row.tenantSelection().tenantFrom(),
+                row.tenantSelection().tenants(),
+                row.alsoIn(),
                 limit(row),
                 sent == null ? null : (Long) sent.requests(),
                 sent == null ? null : (Long) sent.bytes(),

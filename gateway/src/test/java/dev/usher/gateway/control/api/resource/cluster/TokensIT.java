@@ -70,6 +70,8 @@ class TokensIT {
                         .put("bytes", 0)
                         .put("listeners", new JsonArray().add("agents"))
                         .put("sources", new JsonArray().add("10.0.0.0/8"))
+                        .put("tenants", new JsonArray())
+                        .put("also_in", new JsonArray())
                         .put("attributes", new JsonObject()));
         assertThat(get(MADE).getJsonArray("items")).containsExactly(shown);
     }
