@@ -220,6 +220,9 @@ listeners:
       client_ca_file:
       # Revocation lists that these authorities have signed, PEM or DER. Default: none.
       crl_file:
+      # Attributes that a sender without a token takes from the subject of its certificate, such as {tenant: OU}.
+      # Default: {}.
+      client_attributes: {}
     # Proxies whose information about the client's address is used: IP addresses, ranges, CIDR blocks. Default: [].
     trusted_proxies: []
     # The header with that address: x_forwarded_for, or forwarded (RFC 7239). The other one is ignored, because proxies may
@@ -319,7 +322,7 @@ listeners:
     tls:
       # As for HTTP. Required.
       certificates: [{cert_file: certs/gateway.crt, key_file: certs/gateway.key}]
-      # As for HTTP, like min_version, ciphers and crl_file. Default: none.
+      # As for HTTP, like min_version, ciphers, crl_file and client_attributes. Default: none.
       client_ca_file: certs/collectors-ca.crt
     # In place of tls: the Director answers the handshake, and routes match its server name by `host`. Default: false.
     tls_passthrough: false

@@ -118,7 +118,7 @@ meanings:
   tls_on_plain_syslog: A connection to a syslog listener without TLS began with a TLS handshake.
   tls_handshake_failed: The TLS handshake between the client and the gateway failed or took longer than `timeouts.handshake`.
   token_ambiguous: "The target has `cluster_of: token`, and two clusters accept the token or JWT."
-  token_attribute_missing: "The gateway cannot tell the Director the tenant, or another attribute that the service sends as a header or in its `path_prefix`. The request has no token, its token lacks the attribute, or the service cannot take the tenant of its cluster. In a path, the attribute must be one plain segment. Messages of Devices wait instead."
+  token_attribute_missing: "The gateway cannot tell the Director the tenant, or another attribute that the service sends as a header or in its `path_prefix`. The token lacks the attribute, a sender without a token has it neither from its certificate nor from a registered Device, or the service cannot take the tenant of its cluster. In a path, the attribute must be one plain segment. Messages of Devices wait instead."
   token_expired: The access token is known, but its expiry date has passed.
   token_missing: The listener or the cluster requires an access token, and the client sent none.
   token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open. The same holds for a JWT's issuer or subject.

@@ -103,14 +103,10 @@ class TenantPageIT {
                     {"name": "fw", "type": "firewall", "address": "127.0.0.1", "cluster": "%s"}""";
             assertThat(api.post("/api/v1/devices", inPool.formatted("collectors"))
                             .body())
-                    .contains("X-Scope-OrgID comes from a token");
+                    .contains("X-Scope-OrgID needs the attribute tenant");
             assertThat(received).isEmpty();
 
-            apply(example(page, "# network.yaml")
-                    .replace("10.0.0.11", "127.0.0.1")
-                    .replace("4318", httpPort));
-            var registered = api.post("/api/v1/devices", inPool.formatted("network"));
-            assertThat(registered.status()).as(registered.body()).isEqualTo(201);
+            apply(example(page, "# devices.yaml").replace("10.1.0.7", "127.0.0.1"));
 
             Eventually.holds("the message follows its Device", EdgeGateway.LIMIT, () -> !received.isEmpty());
             assertThat(received)

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.AccessStages;
@@ -23,6 +24,7 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import io.netty.buffer.Unpooled;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,11 @@ final class RoutedRequests extends AccessStages {
     @Override
     public boolean hasInvalidCertificate(ListenerPolicy listener, long now) {
         return false;
+    }
+
+    @Override
+    public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
+        return senders.ofDevice(source);
     }
 
     @Override

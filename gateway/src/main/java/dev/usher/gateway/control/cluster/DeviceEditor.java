@@ -16,6 +16,7 @@ import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,8 @@ public final class DeviceEditor {
                 .addText("type: " + row.type())
                 .addChange("address", null, row.address())
                 .addChange("director", null, row.director())
-                .addChange("cluster", null, row.cluster());
+                .addChange("cluster", null, row.cluster())
+                .addChange("attributes", null, row.attributes().isEmpty() ? null : new TreeMap<>(row.attributes()));
         return ChangePlan.changed(
                         row,
                         violations.warnings(),

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Plans the import of Devices by one request, which makes all its changes or none. Each Device is an ordinary creation
 /// or update, with an activity entry of its own. *Confined to one transaction.*
@@ -31,6 +32,8 @@ public final class DeviceImport {
 
     /// The most Devices that one request may import, so that other transactions wait only briefly.
     public static final int DEVICES_MAX = 250;
+
+    static final String ATTRIBUTES = "attributes";
 
     /// How many Devices an import created, changed and left unchanged.
     ///
@@ -93,12 +96,26 @@ public final class DeviceImport {
             DeviceRow.KEYS.keys().stream()
                     .map(Key::name)
                     .filter(item::containsKey)
-                    .forEach(key -> device.put(key, item.freeText(key, "a text", text -> text)));
+                    .forEach(key -> device.put(key, key.equals(ATTRIBUTES) ? readAttributes(item) : readText(item, key)));
             item.rejectUnknownKeys();
             return device;
         });
         body.rejectUnknownKeys();
         return items;
+    }
+
+    private static @Nullable String readText(ConfigSection section, String key) {
+        return section.freeText(key, "a text", text -> text);
+    }
+
+    private static JsonObject readAttributes(ConfigSection item) {
+        var attributes = new JsonObject();
+        var _ = item.section(ATTRIBUTES, section -> {
+            section.keys().forEach(name -> attributes.put(name, readText(section, name)));
+            section.rejectUnknownKeys();
+            return attributes;
+        });
+        return attributes;
     }
 
     private ChangePlan<DeviceRow> planOf(JsonObject device) {
@@ -114,6 +131,10 @@ public final class DeviceImport {
                 stored.directors(), stored.clusters(), rivals, stored.declared(), stored.connected());
         if (!seenNames.add(name) || before == null) {
             return DeviceEditor.creationPlan(context, author, device.encode(), now);
+        }
+        // A table may have columns for only some attributes, and an empty cell changes nothing.
+        if (device.getValue(ATTRIBUTES) instanceof JsonObject attributes) {
+            before.attributes().forEach(attributes.getMap()::putIfAbsent);
         }
         var update = DeviceEditor.updatePlan(context, author, before, device.encode());
         return mayUpdate || update.entry() == null

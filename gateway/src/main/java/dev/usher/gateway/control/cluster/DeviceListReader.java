@@ -8,6 +8,7 @@ import dev.usher.gateway.core.net.AddressInText;
 import dev.usher.gateway.core.net.LineNumbers;
 import dev.usher.gateway.core.net.TableNotes;
 import dev.usher.gateway.core.net.TableWarnings;
+import dev.usher.gateway.core.snapshot.Token;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,12 +25,18 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a table of Devices, as people and spreadsheets save it, into the items of a [DeviceImport]. Without a header
-/// its columns are name, type, address and cluster. *Confined to one thread.*
+/// its columns are name, type, address and cluster. The headings `tenant` and `attribute.NAME` give attributes.
+/// *Confined to one thread.*
 public final class DeviceListReader {
 
     private static final List<String> PLAIN_COLUMNS = List.of("name", "type", "address", "cluster");
     private static final String EXPECTED = "name, type, address and cluster, or a header that names the columns";
     private static final String IGNORED = "";
+
+    /// The beginning of a column's key if the rest is the name of an attribute.
+    private static final String ATTRIBUTE = "attribute ";
+
+    private static final Pattern ATTRIBUTE_HEADING = Pattern.compile("(?i)attributes?[.:]\\h*(\\H+)");
     private static final Pattern NOT_IN_HEADING = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /// One Device of the table, with the number of its line.
@@ -166,6 +173,10 @@ public final class DeviceListReader {
     }
 
     private static String keyOf(String heading) {
+        var attribute = ATTRIBUTE_HEADING.matcher(heading);
+        if (attribute.matches()) {
+            return ATTRIBUTE + attribute.group(1);
+        }
         var word = NOT_IN_HEADING.matcher(heading.toLowerCase(Locale.ROOT)).replaceAll("");
         return switch (word) {
             case "name", "devicename", "hostname" -> "name";
@@ -173,6 +184,7 @@ public final class DeviceListReader {
             case "address", "ip", "ipaddress", "sourceip", "sourceaddress" -> "address";
             case "cluster", "clustername" -> "cluster";
             case "director" -> "director";
+            case Token.TENANT -> ATTRIBUTE + Token.TENANT;
             default -> IGNORED;
         };
     }
@@ -227,6 +239,9 @@ public final class DeviceListReader {
                 // Only the type of a Device is free text.
                 var problem = columns.get(i).equals("type") ? TextDecoder.UNDECODED : TextDecoder.NOT_ASCII;
                 throw new IllegalArgumentException(columns.get(i) + ": " + cell + " has " + problem);
+            } else if (columns.get(i).startsWith(ATTRIBUTE)) {
+                var attributes = device.getJsonObject(DeviceImport.ATTRIBUTES, new JsonObject());
+                device.put(DeviceImport.ATTRIBUTES, attributes.put(columns.get(i).substring(ATTRIBUTE.length()), cell));
             } else {
                 device.put(columns.get(i), cell);
             }

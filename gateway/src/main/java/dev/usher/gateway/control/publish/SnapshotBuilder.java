@@ -23,6 +23,7 @@ import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.RouteTable;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
@@ -154,7 +155,8 @@ public final class SnapshotBuilder {
                 settings.tokenRequirement(),
                 Map.of(),
                 syslog == null ? null : syslog.directorProtocol(),
-                settings.protocol().keepsMessages());
+                settings.protocol().keepsMessages(),
+                new SenderAttributes(settings.clientAttributes(), Map.of()));
     }
 
     /// Returns the union of `lists`, which is the addresses that at least one cluster behind a listener allows. For

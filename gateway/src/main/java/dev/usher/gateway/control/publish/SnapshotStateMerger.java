@@ -71,7 +71,8 @@ final class SnapshotStateMerger {
                 declared.tokenRequirement(),
                 declared.deviceClusters(),
                 declared.syslogProtocol(),
-                declared.keepsMessages());
+                declared.keepsMessages(),
+                declared.senderAttributes());
         return next.equals(before) ? before : next;
     }
 

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.RevokedToken;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpRange;
 import java.lang.System.Logger.Level;
@@ -192,7 +193,10 @@ final class ClusterMerger {
                 .toList();
         var revoked = tokens.stream()
                 .filter(token -> token.revokedEpochMillis() != null)
-                .collect(Collectors.toMap(TokenRow::digest, TokenRow::name, (first, _) -> first));
+                .collect(Collectors.toMap(
+                        TokenRow::digest,
+                        token -> new RevokedToken(token.name(), token.attributes()),
+                        (first, _) -> first));
         return settings.withDirectors(settings.directors().stream()
                         .map(director -> director.withEnabled(!disabled.contains(director.name())))
                         .toList())
@@ -239,7 +243,8 @@ final class ClusterMerger {
         }
         var revokedTokens = tokens.list().stream()
                 .filter(token -> revoked.contains(token.digest()))
-                .collect(Collectors.toMap(AccessTokenSettings::digest, AccessTokenSettings::name));
+                .collect(Collectors.toMap(
+                        AccessTokenSettings::digest, token -> new RevokedToken(token.name(), token.attributes())));
         return settings.withEnabled(enabled)
                 .withDirectors(settings.directors().stream()
                         .map(director -> director.withEnabled(director.enabled() && enabled))

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the registered Devices to a snapshot: their clusters for listeners that route by them, and their
-/// names for those that export OTLP. *Confined to one thread at a time.*
+/// Adds the registered Devices to a snapshot: their attributes, their clusters for listeners that route by them, and
+/// their names for those that export OTLP. *Confined to one thread at a time.*
 final class DeviceAssignments {
     private final Index<ClusterName> clusters = new Index<>(DeviceRow::cluster);
     private final Index<String> names = new Index<>(DeviceRow::name);
+    private final Index<Map<String, String>> attributes =
+            new Index<>(device -> device.attributes().isEmpty() ? null : device.attributes());
 
     ConfigurationSnapshot addTo(
             ConfigurationSnapshot config, List<ListenerSettings> settings, @Nullable StoreCopy copy) {
@@ -27,10 +29,10 @@ final class DeviceAssignments {
             return config;
         }
         var listeners = new HashMap<>(config.listeners());
-        listeners.replaceAll(
-                (_, listener) -> RoutingRule.matchDevices(listener.table().written())
-                        ? listener.withDeviceClusters(clusters.of(copy.devices()))
-                        : listener);
+        var ofDevices = attributes.of(copy.devices());
+        listeners.replaceAll((_, listener) -> listener.withDevices(
+                RoutingRule.matchDevices(listener.table().written()) ? clusters.of(copy.devices()) : Map.of(),
+                ofDevices));
         boolean needsNames =
                 settings.stream().anyMatch(listener -> listener.protocol().exportsOtlp());
         return new ConfigurationSnapshot(
@@ -55,10 +57,12 @@ final class DeviceAssignments {
         Map<IpAddress, T> of(List<DeviceRow> devices) {
             if (!devices.equals(indexed)) {
                 var next = new HashMap<IpAddress, T>();
+                // Equal values become one object, which saves memory and makes them quick to compare.
+                var distinct = new HashMap<T, T>();
                 for (var device : devices) {
                     var value = property.apply(device);
                     if (device.address() != null && value != null) {
-                        next.put(IpRange.parse(device.address()).first(), value);
+                        next.put(IpRange.parse(device.address()).first(), distinct.computeIfAbsent(value, _ -> value));
                     }
                 }
                 byAddress = Collections.unmodifiableMap(next);

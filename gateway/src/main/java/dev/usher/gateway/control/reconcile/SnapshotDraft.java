@@ -87,7 +87,7 @@ public final class SnapshotDraft {
                 .toList();
         return listeners.stream()
                 .flatMap(listener -> Stream.of(
-                        TcpTenantCheck.warnings(listener, stored), OtlpServiceCheck.problems(listener, stored)))
+                        TcpTenantCheck.warnings(listener, stored), OtlpServiceCheck.problems(listener, stored, true)))
                 .flatMap(List::stream)
                 .toList();
     }

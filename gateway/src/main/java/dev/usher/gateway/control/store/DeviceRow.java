@@ -4,10 +4,14 @@ import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpRange;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param address the source address of the Device's data, as `IpAddress` writes it; null if it is not known
 /// @param director the Director to which the Device is assigned; null for none
 /// @param cluster the cluster to which the Device is assigned; null for none, and if the Device has a Director
+/// @param attributes named texts such as the tenant, which the Device has in place of those of a token
 /// @param revision a number that increases by one with each change
 public record DeviceRow(
         String name,
@@ -24,6 +29,7 @@ public record DeviceRow(
         @Nullable String address,
         @Nullable DirectorName director,
         @Nullable ClusterName cluster,
+        Map<String, String> attributes,
         long revision,
         long createdEpochMillis) {
 
@@ -48,14 +54,38 @@ public record DeviceRow(
                     .doc("The standalone Director that it is assigned to."),
             Keys.value("cluster", NameSyntax.EXPECTED, ClusterName::new)
                     .removable()
-                    .doc("The cluster that it is assigned to."));
+                    .doc("The cluster that it is assigned to."),
+            TokenAttributes.KEY.doc("Up to 16 named texts, such as `tenant: net`, for traffic from its address that has no"
+                    + " token. A change replaces all of them."));
+
+    public DeviceRow {
+        attributes = Map.copyOf(attributes);
+    }
+
+    /// Creates a Device without attributes.
+    public DeviceRow(
+            String name,
+            String type,
+            @Nullable String address,
+            @Nullable DirectorName director,
+            @Nullable ClusterName cluster,
+            long revision,
+            long createdEpochMillis) {
+        this(name, type, address, director, cluster, Map.of(), revision, createdEpochMillis);
+    }
+
+    /// Returns the attributes as the store keeps them: a JSON object, or null if there are none.
+    @Nullable
+    String attributesJson() {
+        return attributes.isEmpty() ? null : new JsonObject(new TreeMap<String, Object>(attributes)).encode();
+    }
 
     public DeviceRow unassigned() {
-        return new DeviceRow(name, type, address, null, null, revision, createdEpochMillis);
+        return new DeviceRow(name, type, address, null, null, attributes, revision, createdEpochMillis);
     }
 
     public DeviceRow nextRevision() {
-        return new DeviceRow(name, type, address, director, cluster, revision + 1, createdEpochMillis);
+        return new DeviceRow(name, type, address, director, cluster, attributes, revision + 1, createdEpochMillis);
     }
 
     /// Converts an address that a user typed to the form in which it is stored and compared. Returns null if the

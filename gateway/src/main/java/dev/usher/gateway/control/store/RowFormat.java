@@ -276,13 +276,15 @@ public record RowFormat<T>(
                     "director", row.director(),
                     "cluster", row.cluster(),
                     "revision", row.revision(),
-                    "created", row.createdEpochMillis()),
+                    "created", row.createdEpochMillis(),
+                    "attributes", row.attributesJson()),
             columns -> new DeviceRow(
                     columns.text("name"),
                     columns.text("type"),
                     columns.textOrNull("address"),
                     columns.nameOrNull("director", DirectorName::new),
                     columns.nameOrNull("cluster", ClusterName::new),
+                    attributes(columns),
                     columns.number("revision"),
                     columns.number("created")));
 
@@ -404,17 +406,20 @@ public record RowFormat<T>(
                                 : columns.understoodItems("listeners", ListenerName::new)),
                 sources,
                 columns.numberOrNull("last_used"),
-                columns.value("attributes") == null
-                        ? Map.of()
-                        : columns.understood("attributes", RowFormat::attributes)
-                                .orElse(Map.of()),
+                attributes(columns),
                 columns.value("bytes_per_second") == null ? 0 : columns.number("bytes_per_second"),
                 columns.value("replaced_by") == null ? null : columns.text("replaced_by"),
                 items.tenantSelection(),
                 columns.value("also_in") == null ? List.of() : columns.understoodItems("also_in", ClusterName::new));
     }
 
-    private static Map<String, String> attributes(String json) {
+    private static Map<String, String> attributes(Columns columns) {
+        return columns.value("attributes") == null
+                ? Map.of()
+                : columns.understood("attributes", RowFormat::parseAttributes).orElse(Map.of());
+    }
+
+    private static Map<String, String> parseAttributes(String json) {
         return new JsonObject(json)
                 .stream()
                         .collect(Collectors.toMap(

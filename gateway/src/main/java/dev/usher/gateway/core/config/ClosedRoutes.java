@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -181,13 +182,18 @@ public final class ClosedRoutes {
         if (needsToken(cluster, listener, route)) {
             return refusalOfTokens(cluster, listener, route);
         }
+        // A certificate or a registered Device can supply an attribute, unless the route waives the token.
+        Predicate<String> lacking = attribute -> route.token() != null
+                || file.store() == null && !listener.clientAttributes().containsKey(attribute);
         var prefix = tenant.settings().pathPrefix();
-        if (isHttp && prefix != null && prefix.attribute() != null) {
+        if (isHttp && prefix != null && prefix.attribute() != null && lacking.test(prefix.attribute())) {
             return "the path " + prefix + " of " + name + " needs the attribute of a token, but the route asks for no"
                     + " token (expected: a route that requires one, or a path_prefix without an attribute)";
         }
         return tenant.settings().headers().set().entrySet().stream()
-                .filter(header -> needsHeaders && header.getValue() instanceof HeaderSource.Attribute)
+                .filter(header -> needsHeaders
+                        && header.getValue() instanceof HeaderSource.Attribute(var attribute)
+                        && lacking.test(attribute))
                 .map(header -> "the header " + header.getKey() + " of " + name + " needs the attribute of a token, but"
                         + " the route asks for no token (expected: token: required, or a fixed value in services."
                         + route.service() + ".headers.set)")

@@ -71,7 +71,7 @@ final class CrossSectionChecks {
                         .addMistake("cluster", reference.cluster() + " (expected: the name of a cluster in this file)");
             }
         }
-        tokenChecks.forEach(check -> check.report(byName));
+        tokenChecks.forEach(check -> check.report(byName, hasStore));
         reportLoops(clusters);
         if (!hasStore
                 && tokenChecks.stream()

@@ -14,13 +14,13 @@ import java.util.Objects;
 /// Reports token settings of a listener and the clusters behind it that cannot work.
 record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
 
-    void report(Map<ClusterName, ClusterSettings> clusters) {
+    void report(Map<ClusterName, ClusterSettings> clusters, boolean hasStore) {
         checkClusterOfToken();
         var names = new LinkedHashSet<>(listener.withRoutesFor(clusters.keySet()).routes().stream()
                 .map(RoutingRule::cluster)
                 .toList());
         names.stream().map(clusters::get).filter(Objects::nonNull).forEach(this::check);
-        OtlpServiceCheck.problems(listener, clusters.values())
+        OtlpServiceCheck.problems(listener, clusters.values(), hasStore)
                 .forEach(text -> section.addMistake(writtenKey("routes"), text));
     }
 

@@ -5,12 +5,14 @@ import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,15 +26,34 @@ public final class OtlpServiceCheck {
 
     /// Returns the problems of the listener's targets. A lacking tenant counts only at those that name their cluster,
     /// since `cluster_of` leads no message to a cluster without Devices.
-    public static List<String> problems(ListenerSettings listener, Collection<ClusterSettings> clusters) {
-        return problems(listener, clusters, RoutingRule.servicesOf(listener.routes())::contains);
+    ///
+    /// @param hasStore whether Devices can be registered, and so can have any attribute
+    public static List<String> problems(
+            ListenerSettings listener, Collection<ClusterSettings> clusters, boolean hasStore) {
+        return problems(listener, clusters, RoutingRule.servicesOf(listener.routes())::contains, _ -> hasStore);
+    }
+
+    /// Returns the problems between the listener and a cluster in which Devices are registered.
+    ///
+    /// @param devices the attributes of each of those Devices
+    public static List<String> problems(
+            ListenerSettings listener, Collection<ClusterSettings> clusters, List<Map<String, String>> devices) {
+        Predicate<String> ofAllDevices = name -> devices.stream().allMatch(each -> each.containsKey(name));
+        return problems(listener, clusters, _ -> !devices.isEmpty(), ofAllDevices);
     }
 
     /// Returns the problems of the listener's targets.
     ///
     /// @param hasDevices whether Devices send to a target, so that it needs a tenant for them
-    public static List<String> problems(
-            ListenerSettings listener, Collection<ClusterSettings> clusters, Predicate<ServiceTarget> hasDevices) {
+    /// @param registered whether the Devices have an attribute by their registration
+    private static List<String> problems(
+            ListenerSettings listener,
+            Collection<ClusterSettings> clusters,
+            Predicate<ServiceTarget> hasDevices,
+            Predicate<String> registered) {
+        var supplied = registered.or(name -> listener.clientAttributes().containsKey(name)
+                || listener.tokenRequirement() == TokenRequirement.FIRST_LINE
+                || listener.tokenRequirement() == TokenRequirement.REQUIRED);
         if (!listener.protocol().exportsOtlp()) {
             return List.of();
         }
@@ -45,36 +66,44 @@ public final class OtlpServiceCheck {
                         .map(cluster -> ServiceTenant.of(cluster.policies(), target.service()))
                         .flatMap(tenant -> Stream.concat(
                                 bodyProblems(tenant.settings()).stream(),
-                                hasDevices.test(target) ? tenantProblems(tenant, target).stream() : Stream.empty()))
+                                hasDevices.test(target)
+                                        ? tenantProblems(tenant, target, supplied).stream()
+                                        : Stream.empty()))
                         .map(problem ->
                                 "listener " + listener.name() + " sends OTLP to " + target + ", whose " + problem))
                 .toList();
     }
 
-    /// Returns why the messages of Devices would lack a tenant in `cluster`; empty if they would not.
-    public static List<String> problemsOfDevices(ListenerSettings listener, ClusterSettings cluster) {
-        var ofAny = problems(listener, List.of(cluster), _ -> false);
-        return problems(listener, List.of(cluster), _ -> true).stream()
+    /// Returns why the messages of a Device with `attributes` would lack a tenant in `cluster`, if they would.
+    public static List<String> problemsOfDevice(
+            ListenerSettings listener, ClusterSettings cluster, Map<String, String> attributes) {
+        var ofAny = problems(listener, List.of(cluster), List.of());
+        return problems(listener, List.of(cluster), List.of(attributes)).stream()
                 .filter(problem -> !ofAny.contains(problem))
                 .toList();
     }
 
-    private static List<String> tenantProblems(ServiceTenant tenant, ServiceTarget target) {
+    private static List<String> tenantProblems(ServiceTenant tenant, ServiceTarget target, Predicate<String> supplied) {
         var problems = new ArrayList<String>();
         if (tenant.problem() != null) {
             problems.add(tenant.problem());
         }
         tenant.settings().headers().set().forEach((name, source) -> {
-            if (source instanceof HeaderSource.Attribute) {
-                problems.add("header " + name + " comes from a token (expected: a text or a secret in services."
-                        + target.service() + ".headers.set, or another pool for Devices, as they send no token)");
+            if (source instanceof HeaderSource.Attribute(var attribute) && !supplied.test(attribute)) {
+                problems.add("header " + name + " needs " + lacking(attribute) + ", or a fixed value in services."
+                        + target.service() + ".headers.set)");
             }
         });
         var prefix = tenant.settings().pathPrefix();
-        if (prefix != null && prefix.attribute() != null) {
-            problems.add("path is " + prefix + " (expected: a fixed path, as Devices send no token)");
+        if (prefix != null && prefix.attribute() != null && !supplied.test(prefix.attribute())) {
+            problems.add("path " + prefix + " needs " + lacking(prefix.attribute()) + ", or a fixed path)");
         }
         return problems;
+    }
+
+    private static String lacking(String attribute) {
+        return "the attribute " + attribute + ", which a Device lacks (expected: " + attribute
+                + " in the attributes of each registered Device or in the listener's tls.client_attributes";
     }
 
     private static List<String> bodyProblems(ServiceSettings service) {

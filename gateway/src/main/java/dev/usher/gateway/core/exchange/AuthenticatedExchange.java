@@ -31,16 +31,27 @@ public record AuthenticatedExchange(
         return kept == routed ? this : at(kept);
     }
 
+    /// Returns this exchange without the attributes of its certificate and Device, so that it can stand for all
+    /// senders on its route.
+    public AuthenticatedExchange withoutSenderAttributes() {
+        return routed.senderAttributes().isEmpty() ? this : at(routed.withSenderAttributes(Map.of()));
+    }
+
     public @Nullable TokenName tokenName() {
         return token == null ? null : token.name();
     }
 
-    /// Returns the attributes of the exchange's token, or an empty map if it has no token.
+    /// Returns the attributes of the exchange's token, or without a token those of its certificate and Device.
     public Map<String, String> attributes() {
-        return token == null ? Map.of() : token.attributes();
+        return token == null ? routed.senderAttributes() : token.attributes();
     }
 
-    /// Whether the service's path prefix cannot be filled in for this exchange, because the token attribute
+    /// Returns the tenant to which the exchange counts; null if it has neither a token nor the attribute `tenant`.
+    public @Nullable String tenant() {
+        return token == null ? routed.senderAttributes().get(Token.TENANT) : token.tenant();
+    }
+
+    /// Whether the service's path prefix cannot be filled in for this exchange, because the attribute
     /// that the prefix needs is missing or is not one plain path segment.
     public boolean lacksPathSegment() {
         var prefix = routed.pathPrefix();
@@ -60,9 +71,7 @@ public record AuthenticatedExchange(
         if (headers.tenantOnlyInPath() && request.callsGrpcMethod()) {
             return true;
         }
-        return token == null
-                ? headers.failWithoutToken()
-                : headers.tenantProblem() != null || headers.missingAttribute(token) != null;
+        return headers.tenantProblem() != null || headers.missingAttribute(attributes()) != null;
     }
 
     public Sender sender() {

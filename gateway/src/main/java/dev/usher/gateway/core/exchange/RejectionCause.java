@@ -24,7 +24,7 @@ public enum RejectionCause {
     ACL_DENIED,
     /// The token is valid, but not for this listener or source address.
     TOKEN_SCOPE,
-    /// The gateway cannot tell the Director the tenant, or another attribute of a token that the service needs.
+    /// The gateway cannot tell the Director the tenant, or another attribute of the sender that the service needs.
     TOKEN_ATTRIBUTE_MISSING,
     /// No route of the listener matches.
     NO_ROUTE,

@@ -10,6 +10,9 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An exchange whose cluster, service and source address are known.
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param route the index of the listener's route that matched
 /// @param tokenWaived whether that route lets it pass without a token
 /// @param fallbackFrom the route's first cluster if `cluster` and `service` are its fallback; else null
+/// @param senderAttributes the attributes from the sender's certificate and Device, which count unless it has a token
 public record RoutedExchange(
         IpAddress peer,
         ListenerPolicy listener,
@@ -27,7 +31,8 @@ public record RoutedExchange(
         ServiceName service,
         int route,
         boolean tokenWaived,
-        @Nullable Cluster fallbackFrom) {
+        @Nullable Cluster fallbackFrom,
+        Map<String, String> senderAttributes) {
     /// Creates an exchange that goes to the route's first cluster, and whose token is not waived.
     public RoutedExchange(
             IpAddress peer,
@@ -36,7 +41,28 @@ public record RoutedExchange(
             Cluster cluster,
             ServiceName service,
             int route) {
-        this(peer, listener, source, cluster, service, route, false, null);
+        this(peer, listener, source, cluster, service, route, false, null, Map.of());
+    }
+
+    public RoutedExchange withSenderAttributes(Map<String, String> attributes) {
+        return new RoutedExchange(
+                peer, listener, source, cluster, service, route, tokenWaived, fallbackFrom, attributes);
+    }
+
+    /// Returns those of `attributes` that go into a request to this exchange's service. Messages can share a request
+    /// if these are equal.
+    public Map<String, String> attributesInRequest(Map<String, String> attributes) {
+        if (attributes.isEmpty()) {
+            return attributes;
+        }
+        var used = new HashMap<String, String>();
+        headers().fromAttributes().forEach(each -> used.put(each.attribute(), attributes.get(each.attribute())));
+        var prefix = pathPrefix();
+        if (prefix != null && prefix.attribute() != null) {
+            used.put(prefix.attribute(), attributes.get(prefix.attribute()));
+        }
+        used.values().removeIf(Objects::isNull);
+        return used.size() == attributes.size() ? attributes : Map.copyOf(used);
     }
 
     public RouteTarget target() {
@@ -62,7 +88,8 @@ public record RoutedExchange(
                 fallbackService,
                 route,
                 tokenWaived,
-                /* fallbackFrom= */ cluster);
+                /* fallbackFrom= */ cluster,
+                senderAttributes);
     }
 
     /// Returns a copy of this exchange that goes to the route's first cluster, not to its fallback.
@@ -74,7 +101,7 @@ public record RoutedExchange(
     /// version, which may be from another snapshot.
     public RoutedExchange toFirst(Cluster first) {
         return new RoutedExchange(
-                peer, listener, source, first, target().first().service(), route, tokenWaived, null);
+                peer, listener, source, first, target().first().service(), route, tokenWaived, null, senderAttributes);
     }
 
     /// Returns this exchange without the allow-lists and deny lists of its snapshot, which can take many
@@ -86,7 +113,15 @@ public record RoutedExchange(
         }
         var first = fallbackFrom == null ? null : fallbackFrom.withoutLists();
         return new RoutedExchange(
-                peer, listener.withoutLists(), source, cluster.withoutLists(), service, route, tokenWaived, first);
+                peer,
+                listener.withoutLists(),
+                source,
+                cluster.withoutLists(),
+                service,
+                route,
+                tokenWaived,
+                first,
+                senderAttributes);
     }
 
     /// Returns the headers that the gateway sets and removes in a request to this exchange's service.
@@ -141,6 +176,6 @@ public record RoutedExchange(
     }
 
     public RoutedExchange toCopy(Cluster copy, ServiceName copyService) {
-        return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null);
+        return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null, senderAttributes);
     }
 }

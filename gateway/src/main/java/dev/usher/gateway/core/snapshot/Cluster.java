@@ -70,9 +70,15 @@ public record Cluster(
             this(protocol, tls, headers, null, new DirectorHost.OfSender(), false);
         }
 
-        /// Whether the service lacks the tenant or another attribute for every sender that has no token.
-        public boolean failsWithoutToken() {
-            return headers.failWithoutToken() || (pathPrefix != null && pathPrefix.attribute() != null);
+        /// Whether the service lacks the tenant or another attribute for a sender with these `attributes`.
+        public boolean lacksTenant(Map<String, String> attributes) {
+            return headers.tenantProblem() != null || lacksAttribute(attributes);
+        }
+
+        /// Whether the service's headers or path need an attribute for which `attributes` has no usable value.
+        public boolean lacksAttribute(Map<String, String> attributes) {
+            return headers.missingAttribute(attributes) != null
+                    || (pathPrefix != null && pathPrefix.segment(attributes) == null);
         }
 
         /// Returns the `Host` header for the Director at this address, or null to keep the sender's

@@ -35,7 +35,8 @@ public record ListenerPolicy(
         TokenRequirement tokenRequirement,
         Map<IpAddress, ClusterName> deviceClusters,
         @Nullable DirectorProtocol syslogProtocol,
-        boolean keepsMessages) {
+        boolean keepsMessages,
+        SenderAttributes senderAttributes) {
 
     public ListenerPolicy {
         connectionDenyLists = List.copyOf(connectionDenyLists);
@@ -58,7 +59,8 @@ public record ListenerPolicy(
                 tokenRequirement,
                 Map.of(),
                 null,
-                false);
+                false,
+                SenderAttributes.NONE);
     }
 
     /// Returns the listener's routes in the order in which they are tried; the first that matches wins. Each
@@ -86,14 +88,17 @@ public record ListenerPolicy(
                 tokenRequirement,
                 deviceClusters,
                 syslogProtocol,
-                keepsMessages);
+                keepsMessages,
+                senderAttributes);
     }
 
     public boolean hasLists() {
         return connectionAllowList != null || !connectionDenyLists.isEmpty();
     }
 
-    public ListenerPolicy withDeviceClusters(Map<IpAddress, ClusterName> assigned) {
+    /// Returns a copy of this policy with the clusters and the attributes of the registered Devices.
+    public ListenerPolicy withDevices(
+            Map<IpAddress, ClusterName> assigned, Map<IpAddress, Map<String, String>> attributes) {
         return new ListenerPolicy(
                 name,
                 table,
@@ -103,6 +108,7 @@ public record ListenerPolicy(
                 tokenRequirement,
                 assigned,
                 syslogProtocol,
-                keepsMessages);
+                keepsMessages,
+                new SenderAttributes(senderAttributes.certificateFields(), attributes));
     }
 }

@@ -105,17 +105,12 @@ public record ServiceHeaders(
         return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
-    /// Whether these headers lack the tenant or another attribute for every sender that has no token.
-    public boolean failWithoutToken() {
-        return tenantProblem != null || !fromAttributes.isEmpty();
-    }
-
-    /// Returns the name of an attribute that a header needs and `token` lacks, or null if there is none.
+    /// Returns the name of an attribute that a header needs and `attributes` lacks, or null if there is none.
     /// Allocates nothing.
-    public @Nullable String missingAttribute(Token token) {
+    public @Nullable String missingAttribute(Map<String, String> attributes) {
         for (int i = 0; i < fromAttributes.size(); i++) {
             var attribute = fromAttributes.get(i).attribute;
-            if (!token.attributes().containsKey(attribute)) {
+            if (!attributes.containsKey(attribute)) {
                 return attribute;
             }
         }

@@ -1,7 +1,7 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.model.RevokedToken;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.gateway.core.model.TokenName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,23 +19,27 @@ public final class TokenDigestIndex {
     private static final int LONGS_PER_DIGEST = 4;
 
     private final List<Token> tokens;
-    private final Map<TokenDigest, TokenName> revoked;
+    private final Map<TokenDigest, RevokedToken> revoked;
     private final @Nullable TokenDigestIndex revokedIndex;
     private final @Nullable Token[] slots;
     private final long[] digests;
 
-    private TokenDigestIndex(List<Token> tokens, Map<TokenDigest, TokenName> revoked) {
+    private TokenDigestIndex(List<Token> tokens, Map<TokenDigest, RevokedToken> revoked) {
         int size = Math.max(2, Integer.highestOneBit(Math.max(1, tokens.size())) << 2);
         this.tokens = tokens;
         this.revoked = revoked;
         this.revokedIndex = revoked.isEmpty()
                 ? null
                 : of(revoked.entrySet().stream()
-                        .map(token -> new Token(token.getValue(), token.getKey(), 0, Set.of(), null))
+                        .map(token -> expired(token.getKey(), token.getValue()))
                         .toList());
         this.slots = new @Nullable Token[size];
         this.digests = new long[size * LONGS_PER_DIGEST];
         tokens.forEach(this::put);
+    }
+
+    private static Token expired(TokenDigest digest, RevokedToken token) {
+        return new Token(token.name(), digest, 0, Set.of(), null, token.attributes(), 0);
     }
 
     /// Returns an index of `tokens` that knows no revoked tokens.
@@ -47,7 +51,7 @@ public final class TokenDigestIndex {
 
     /// Returns an index of `tokens` that also remembers the `revoked` ones, which [#find] and [#tokens] never
     /// return.
-    public static TokenDigestIndex of(List<Token> tokens, Map<TokenDigest, TokenName> revoked) {
+    public static TokenDigestIndex of(List<Token> tokens, Map<TokenDigest, RevokedToken> revoked) {
         return new TokenDigestIndex(List.copyOf(tokens), Map.copyOf(revoked));
     }
 

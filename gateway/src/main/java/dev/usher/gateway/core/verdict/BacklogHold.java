@@ -49,7 +49,7 @@ record BacklogHold(@Nullable String code, @Nullable IpAddress sender, String cau
             case BlockedReplay.ServiceMissing(var _, var cluster, var service) ->
                 waitFor + cluster + ", which lacks the service " + service;
             case BlockedReplay.TenantMissing(var _, var cluster, var service) ->
-                waitFor + cluster + ", whose service " + service + " has no tenant for Devices";
+                waitFor + cluster + ", whose service " + service + " has no tenant for them";
             case BlockedReplay.NoDirector(var _, var cluster) -> waitFor + cluster + ", which has no Director left";
         };
         var nextStep = switch (blocked) {
@@ -60,8 +60,8 @@ record BacklogHold(@Nullable String code, @Nullable IpAddress sender, String cau
             case BlockedReplay.ServiceMissing(var _, var cluster, var service) ->
                 "Add the service " + service + " with its port to each Director of " + cluster + ".";
             case BlockedReplay.TenantMissing(var device, var _, var service) ->
-                "Register " + device + " as a Device of a pool with a fixed tenant in services." + service
-                        + ".headers.set, or lead the listener to another service that has one.";
+                "Register " + device + " as a Device with the attribute that the service needs, such as tenant, or"
+                        + " lead it to a pool with a fixed tenant in services." + service + ".headers.set.";
             case BlockedReplay.NoDirector(var _, var cluster) ->
                 "Bring a Director back; usher get directors --cluster " + cluster + " says why each is out.";
         };

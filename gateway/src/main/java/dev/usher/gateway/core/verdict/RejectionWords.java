@@ -49,7 +49,7 @@ final class RejectionWords {
                 new TroubleWords(
                         Nature.UNAVAILABLE,
                         "senders to %s {lack|lacked} a tenant or another attribute",
-                        "Add the token's attribute, or the key of the service, that usher explain names.");
+                        "Add the sender's attribute, or the key of the service, that usher explain names.");
             case JWT_TOO_LARGE ->
                 new TroubleWords(
                         Nature.FINAL, "JWTs at %s {are|were} too long", "Let the issuer put fewer claims into them.");

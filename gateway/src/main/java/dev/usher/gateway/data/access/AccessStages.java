@@ -13,11 +13,13 @@ import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.policy.AclStage;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.policy.TokenOwner;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the stages that decide about access, and is the only place that defines their order. The [Authoriser]
@@ -77,7 +79,8 @@ public abstract class AccessStages {
         return switch (RouteStage.route(snapshot(), policy, peerOf(source), source, request, owner)) {
             case Rejected(var cause, var routed, var refused, var detail, var unavailable) ->
                 new Rejected<>(cause, routed, refused, detail, unavailable);
-            case Passed(var first) -> {
+            case Passed(var found) -> {
+                var first = policy.senderAttributes().isEmpty() ? found : withSenderAttributes(found);
                 var result = checkAccess(first, tokenAt(first, token, owner), nowMillis);
                 if (first.target().fallback() != null && result instanceof Passed(var passed)) {
                     result = new Passed<>(applyFallback(passed, bound));
@@ -96,6 +99,13 @@ public abstract class AccessStages {
                 yield isHttp ? TokenAuthenticationStage.checkHeaders(result, request) : result;
             }
         };
+    }
+
+    /// Gives the exchange the attributes of its certificate and Device. A route that waives the token gives none,
+    /// because it must not open a tenant to a sender that otherwise needs a token.
+    private RoutedExchange withSenderAttributes(RoutedExchange routed) {
+        var attributes = attributesOf(routed.listener().senderAttributes(), routed.source());
+        return attributes.isEmpty() || routed.tokenWaived() ? routed : routed.withSenderAttributes(attributes);
     }
 
     /// Returns the token to check on the route that was taken. A stored token that has chosen its cluster is
@@ -129,6 +139,9 @@ public abstract class AccessStages {
     public abstract long nowMillis();
 
     public abstract boolean hasInvalidCertificate(ListenerPolicy policy, long nowMillis);
+
+    /// Returns the attributes of the client at `source`: those of its certificate, and then those of its Device.
+    public abstract Map<String, String> attributesOf(SenderAttributes senders, IpAddress source);
 
     /// Returns the address at the other end of the connection of the client at `source`. It differs from
     /// `source` behind a proxy.

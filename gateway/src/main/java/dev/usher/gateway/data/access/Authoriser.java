@@ -21,6 +21,7 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -38,6 +39,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +114,12 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     @Override
     public long nowMillis() {
         return listener.ticker.epochMillis();
+    }
+
+    @Override
+    public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
+        var ofDevice = senders.ofDevice(source);
+        return connection == null ? ofDevice : connection.certificate().attributes(senders, ofDevice);
     }
 
     @Override

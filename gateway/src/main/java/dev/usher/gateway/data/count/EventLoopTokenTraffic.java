@@ -46,12 +46,13 @@ public final class EventLoopTokenTraffic {
     }
 
     /// Counts requests, bytes and sender for the exchange's token, and charges the bytes to the token's limit
-    /// and its tenant. For a JWT it only charges the bytes. Does nothing for an exchange without a token.
+    /// and its tenant. For a JWT it only charges the bytes. Without a token, they only count for the sender's tenant.
     ///
     /// @return whether the token is now above its limit of bytes
     public boolean count(AuthenticatedExchange exchange, int requests, long bytes, long nowNanos) {
         var token = exchange.token();
         if (token == null) {
+            countBytes(exchange.routed().cluster().name(), exchange.tenant(), bytes, nowNanos);
             return false;
         }
         var counted = counts.get(token);
@@ -77,11 +78,20 @@ public final class EventLoopTokenTraffic {
         return limiter.charge(token, bytes, nowNanos);
     }
 
-    /// Counts an ended request for its tenant, under its `fate`. A request without a token is not counted.
+    /// Counts the bytes of a sender without a token for its `tenant`. Does nothing if it has none.
+    public void countBytes(ClusterName cluster, @Nullable String tenant, long bytes, long nowNanos) {
+        if (tenant != null && bytes > 0) {
+            tenants.countsOf(cluster, tenant, nowNanos).addBytes(bytes);
+        }
+    }
+
+    /// Counts an ended request for its tenant, under its `fate`. A request without a tenant is not counted.
     void countForTenant(AuthenticatedExchange exchange, Fate fate, long nowNanos) {
         var token = exchange.token();
         if (token != null) {
             tenantOf(exchange, token, counts.get(token), nowNanos).addRequest(fate);
+        } else if (exchange.tenant() instanceof String tenant) {
+            tenants.countsOf(exchange.routed().cluster().name(), tenant, nowNanos).addRequest(fate);
         }
     }
 
@@ -92,12 +102,12 @@ public final class EventLoopTokenTraffic {
             AuthenticatedExchange exchange, Token token, @Nullable Counts counted, long nowNanos) {
         var cluster = exchange.routed().cluster().name();
         if (counted == null) {
-            return tenants.countsOf(cluster, token, nowNanos);
+            return tenants.countsOf(cluster, token.tenant(), nowNanos);
         }
         if (counted.tenant == null
                 || !cluster.equals(counted.tenantCluster)
                 || nowNanos - counted.tenantKeptUntilNanos >= 0) {
-            counted.tenant = tenants.countsOf(cluster, token, nowNanos);
+            counted.tenant = tenants.countsOf(cluster, token.tenant(), nowNanos);
             counted.tenantCluster = cluster;
             counted.tenantKeptUntilNanos = counted.tenant.keptUntilNanos();
         }

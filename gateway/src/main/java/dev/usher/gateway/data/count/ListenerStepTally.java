@@ -222,13 +222,19 @@ public final class ListenerStepTally {
         return many == null || many.filter.admits(source, count, bytes);
     }
 
+    /// Counts traffic for `tenant`, unless it is null. [#onServed] and [#onFailed] do so for the tenant of a token.
+    ///
+    /// @param cause why the traffic was not served; null if it was
+    void countTenant(@Nullable String tenant, long count, long bytes, @Nullable Trouble cause) {
+        if (tenant != null && (count > 0 || bytes > 0)) {
+            add(tenants.of(tenant), count, bytes, cause);
+        }
+    }
+
     private void countToken(@Nullable Token token, long count, long bytes, @Nullable Trouble cause) {
         if (token != null) {
             add(tokens.of(token.name()), count, bytes, cause);
-            var tenant = token.attributes().get(Token.TENANT);
-            if (tenant != null) {
-                add(tenants.of(tenant), count, bytes, cause);
-            }
+            countTenant(token.attributes().get(Token.TENANT), count, bytes, cause);
         }
     }
 

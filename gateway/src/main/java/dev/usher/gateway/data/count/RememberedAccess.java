@@ -9,6 +9,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.DeviceStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -37,17 +38,17 @@ final class RememberedAccess {
     private volatile long lastNanos;
     private volatile float requestRate;
 
-    /// The listener's routes, the index of the route taken, and the token, as the latest snapshot that admitted
-    /// the sender had them.
+    /// The listener's routes, the index of the route taken, the token and the attributes, as the latest snapshot that
+    /// admitted the sender had them.
     private record Latest(
-            List<RoutingRule> routes, int route, @Nullable Token token) {}
+            List<RoutingRule> routes, int route, @Nullable Token token, Map<String, String> attributes) {}
 
     RememberedAccess(
             IpAddress source, RoutedExchange routed, @Nullable Token token, @Nullable UncheckedTokens unchecked) {
         this.source = source;
         this.unchecked = unchecked;
         this.waiverDenied = isWaiverDenied(routed);
-        this.latest = new Latest(routed.listener().routes(), routed.route(), token);
+        this.latest = new Latest(routed.listener().routes(), routed.route(), token, routed.senderAttributes());
     }
 
     private static boolean isWaiverDenied(RoutedExchange routed) {
@@ -63,6 +64,7 @@ final class RememberedAccess {
         return known.routes == routed.listener().routes()
                 && known.route == routed.route()
                 && known.token == token
+                && known.attributes == routed.senderAttributes()
                 && waiverDenied == isWaiverDenied(routed)
                 && Objects.equals(unchecked, offered);
     }
@@ -71,7 +73,10 @@ final class RememberedAccess {
     void updateFrom(RememberedAccess equal) {
         var known = latest;
         var next = equal.latest;
-        if (known.routes != next.routes || known.route != next.route || known.token != next.token) {
+        if (known.routes != next.routes
+                || known.route != next.route
+                || known.token != next.token
+                || known.attributes != next.attributes) {
             latest = next;
         }
     }
@@ -126,6 +131,7 @@ final class RememberedAccess {
                 source,
                 known.token,
                 unchecked,
+                known.attributes,
                 () -> new RememberedRequest(known.routes, known.route, source, waiverDenied),
                 idleSeconds < Lockouts.RECENT.toSeconds() ? rate : new DeviceStatus.Rate(0, 0),
                 idleSeconds);

@@ -85,7 +85,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         }
         var fate = request.fate();
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
-        var ofTenant = withValidToken(request);
+        var ofTenant = ofKnownSender(request);
         if (ofTenant != null) {
             tokens.countForTenant(ofTenant, fate, request.startedNanos() + request.totalNanos());
         }
@@ -117,11 +117,19 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         return meters.hecChannels.recordAt(HashKeys.of(request.hecChannel(), cluster), director.name());
     }
 
-    /// Returns the route and token of a request that has passed the token check, also if the token then lacked an
-    /// attribute. Returns null for any other request.
-    private static @Nullable AuthenticatedExchange withValidToken(CountedRequest request) {
-        var routed = request.cause() == RejectionCause.TOKEN_ATTRIBUTE_MISSING ? request.routed() : null;
+    /// Returns the route and token of a request that was admitted, lacked an attribute, or came with a revoked token.
+    /// Returns null for any other request, which counts for no tenant.
+    private static @Nullable AuthenticatedExchange ofKnownSender(CountedRequest request) {
+        boolean known = request.cause() == RejectionCause.TOKEN_ATTRIBUTE_MISSING
+                || request.cause() == RejectionCause.TOKEN_REVOKED && request.token() != null;
+        var routed = known ? request.routed() : null;
         return routed == null ? request.admission() : new AuthenticatedExchange(routed, request.token());
+    }
+
+    /// Returns the tenant that an admitted request has from its certificate or Device; null if there is none.
+    private static @Nullable String tenantWithoutToken(CountedRequest request) {
+        var admission = request.admission();
+        return admission == null || admission.token() != null ? null : admission.tenant();
     }
 
     /// Counts an ended request as handed over or failed in its cluster's totals, and nowhere else. A request of
@@ -139,6 +147,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var tally = tallies.of(meters.counts);
         var routed = request.routed();
         tally.onServed(routed, request.source(), request.token(), count, bytes);
+        tally.countTenant(tenantWithoutToken(request), count, bytes, null);
         if (routed != null && routed.fallbackFrom() != null) {
             tally.pairOf(routed).onFallback += count;
         }
@@ -165,6 +174,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
                 request.token(),
                 bytes,
                 (!stray && meters.counts.senders.onSeen(request.source())) || isUploadOfSender(request));
+        tally.countTenant(tenantWithoutToken(request), 1, bytes, trouble);
         var director = request.director();
         if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());

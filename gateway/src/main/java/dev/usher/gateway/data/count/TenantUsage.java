@@ -2,7 +2,6 @@ package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome.Fate;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.MetricSource;
 import dev.usher.gateway.core.status.MetricWriter;
 import java.time.Duration;
@@ -14,11 +13,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /// Counts the requests and bytes of each tenant of each cluster, for Prometheus and the console. A tenant is the
-/// attribute `tenant` of a token, or else the token's name.
+/// attribute `tenant` of a token, a client certificate or a Device, or else the token's name.
 ///
-/// Only exchanges with a valid token count, so a stranger can create no series. The first 1,000 tenants have series of
-/// their own, and the further tenants of a cluster share one. *Thread-safe:* the counters are atomic, and only a new
-/// tenant takes the monitor.
+/// Only an operator or an issuer names tenants, so a stranger can create no series. The first 1,000 tenants have series
+/// of their own, and the further tenants of a cluster share one. *Thread-safe:* the counters are atomic, and only a
+/// new tenant takes the monitor.
 @SuppressWarnings("EnumOrdinal") // It is never stored.
 public final class TenantUsage implements MetricSource {
     static final int TENANTS_MAX = 1000;
@@ -88,15 +87,15 @@ public final class TenantUsage implements MetricSource {
         this.sweptNanos = clockNanos.getAsLong();
     }
 
-    /// Returns the counters of the tenant of `token` in `cluster`. The caller must ask again after
+    /// Returns the counters of `tenant` in `cluster`. The caller must ask again after
     /// [Counts#keptUntilNanos], because the tenant counts as silent otherwise.
-    Counts countsOf(ClusterName cluster, Token token, long nowNanos) {
-        var counts = tenants.get(new Key(cluster, token.tenant()));
+    Counts countsOf(ClusterName cluster, String tenant, long nowNanos) {
+        var counts = tenants.get(new Key(cluster, tenant));
         if (counts == null && places == TENANTS_MAX && nowNanos - sweptNanos < PRECISION_NANOS) {
             counts = tenants.get(new Key(cluster, OTHER));
         }
         if (counts == null) {
-            counts = add(new Key(cluster, token.tenant()), nowNanos);
+            counts = add(new Key(cluster, tenant), nowNanos);
         }
         if (nowNanos - counts.keptUntilNanos >= 0) {
             counts.keptUntilNanos = nowNanos + PRECISION_NANOS;

@@ -31,6 +31,11 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
         default @Nullable Token token() {
             return null;
         }
+
+        /// Returns the tenant from the sender's certificate or Device; null if it has none, or has a token.
+        default @Nullable String tenantWithoutToken() {
+            return null;
+        }
     }
 
     /// A Director's reason for not accepting an OTLP export, or a part of one.
@@ -48,7 +53,9 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
         listener.totals.add(Count.BYTES_IN, bytes);
         from.account().add(bytes, messages, nowNanos);
         if (!listener.isOfCopy()) {
-            tally().onServed(route.routed(), from.source(), from.token(), messages, bytes);
+            var tally = tally();
+            tally.onServed(route.routed(), from.source(), from.token(), messages, bytes);
+            tally.countTenant(from.tenantWithoutToken(), messages, bytes, null);
             from.account().onServed(route.routed(), from.token());
         }
     }
@@ -209,6 +216,7 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
     /// connections instead of messages.
     public void onConnectionServed(Origin from) {
         tally().onServed(route.routed(), from.source(), from.token(), 1, 0);
+        tally().countTenant(from.tenantWithoutToken(), 1, 0, null);
         tally().pairOf(route.routed()).onFallback += route.routed().fallbackFrom() == null ? 0 : 1;
     }
 

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.count.CountedRoute;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,24 @@ public interface DirectorSelector extends CountedRoute {
 
     /// Returns a selector that stays with the present service, even if this selector later gets another route.
     DirectorSelector copy();
+
+    /// Returns the attributes, such as the tenant, of the messages for which this selector picks. They are empty unless
+    /// the messages go by OTLP.
+    default Map<String, String> attributes() {
+        return Map.of();
+    }
+
+    /// Returns a selector for messages with other `attributes`, which follows the route of this one. Such selectors
+    /// are equal if their attributes are.
+    default DirectorSelector withAttributes(Map<String, String> attributes) {
+        return this;
+    }
+
+    /// Whether no Director can be picked because the service needs an attribute that these messages lack. Those of
+    /// other senders may have it.
+    default boolean lacksAttribute() {
+        return false;
+    }
 
     /// Picks an endpoint by the cluster's balancing policy; null if there is none.
     ///

@@ -282,9 +282,9 @@ final class HypotheticalRun {
                 && exchange.routed()
                         .cluster()
                         .service(exchange.routed().service())
-                        .failsWithoutToken()) {
+                        .lacksTenant(exchange.attributes())) {
             detail = "messages wait in " + (listener.spool == null ? "memory" : "the spool") + ", because "
-                    + MissingTenant.describe(exchange.routed(), null);
+                    + MissingTenant.describe(exchange.routed(), exchange.token());
             return null;
         }
         var service = state.clusters.service(exchange.routed());

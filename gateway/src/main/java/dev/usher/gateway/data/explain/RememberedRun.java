@@ -17,6 +17,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.SignedClaims;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.AccessStages;
@@ -24,7 +25,9 @@ import dev.usher.gateway.data.count.RememberedSender;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.policy.TokenOwner;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -220,6 +223,15 @@ final class RememberedRun extends AccessStages {
     @Override
     public boolean hasInvalidCertificate(ListenerPolicy listener, long now) {
         return false;
+    }
+
+    /// Returns the attributes of the sender's Device. Its certificate is not kept, so an attribute from that has the
+    /// value that the sender had.
+    @Override
+    public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
+        var ofCertificate = new HashMap<>(sender.attributes());
+        ofCertificate.keySet().retainAll(senders.certificateFields().keySet());
+        return SenderAttributes.merge(ofCertificate, senders.ofDevice(source));
     }
 
     @Override

@@ -17,26 +17,24 @@ public final class MissingTenant {
         if (problem != null) {
             return problem;
         }
+        var exchange = new AuthenticatedExchange(route, token);
+        var missing = headers.missingAttribute(exchange.attributes());
         var service = "services." + route.service();
-        if (token != null) {
-            if (headers.missingAttribute(token) != null || new AuthenticatedExchange(route, token).lacksPathSegment()) {
-                return attributeProblem(route, token);
-            }
-        } else if (headers.failWithoutToken() || new AuthenticatedExchange(route, null).lacksPathSegment()) {
-            return "service " + route.service() + " needs an attribute of a token, but no token is required here"
-                    + " (expected: token: required for Agents, or a fixed value in " + service + ")";
+        if (missing == null && !exchange.lacksPathSegment()) {
+            return "a gRPC call gets no path prefix, and so no tenant (expected: a tenant in " + service
+                    + ".headers.set)";
         }
-        return "a gRPC call gets no path prefix, and so no tenant (expected: a tenant in " + service + ".headers.set)";
-    }
-
-    private static String attributeProblem(RoutedExchange route, Token token) {
-        var missing = route.headers().missingAttribute(token);
         var needed =
                 missing == null ? Objects.requireNonNull(route.pathPrefix()).attribute() : missing;
-        var value = token.attributes().get(needed);
-        return value == null
+        var value = exchange.attributes().get(needed);
+        if (value != null) {
+            return "attribute " + needed + " of " + (token == null ? route.source() : "token " + token.name()) + ": "
+                    + value + " (expected: one segment of a path, with letters, digits and ._~:@-)";
+        }
+        return token != null
                 ? "token " + token.name() + " has no attribute " + needed
-                : "attribute " + needed + " of token " + token.name() + ": " + value
-                        + " (expected: one segment of a path, with letters, digits and ._~:@-)";
+                : "service " + route.service() + " needs the attribute " + needed + ", but no token is required here"
+                        + " (expected: token: required for Agents, the attribute from a certificate or a registered"
+                        + " Device, or a fixed value in " + service + ")";
     }
 }

@@ -13,6 +13,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the cluster and service for a request in the listener's routes. The first route that matches
@@ -124,8 +125,8 @@ public final class RouteStage {
         }
         // Some Directors store a body whatever its method, so a waiver for preflights would let anybody write.
         boolean tokenWaived = route.token() != null && !request.hasDataDespiteMethod();
-        return new StageResult.Passed<>(
-                new RoutedExchange(peer, listener, source, cluster, route.service(), index, tokenWaived, null));
+        return new StageResult.Passed<>(new RoutedExchange(
+                peer, listener, source, cluster, route.service(), index, tokenWaived, null, Map.of()));
     }
 
     private static StageResult<RoutedExchange> unavailable(RoutingRule route, RejectionCause cause) {

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /// Identifies the senders that have one fair share together: those of a tenant, or those without a token at one
 /// address. Exactly one of the two components is set. *Immutable.*
 ///
-/// @param name the tenant of the senders' token
-/// @param address the source address of a sender that has no token
+/// @param name the tenant of the senders' token, certificate or Device
+/// @param address the source address of a sender that has no tenant
 public record Tenant(@Nullable String name, @Nullable IpAddress address) {
 
     public static Tenant of(AuthenticatedExchange exchange) {
-        var token = exchange.token();
-        return token == null ? new Tenant(null, exchange.routed().source()) : new Tenant(token.tenant(), null);
+        var name = exchange.tenant();
+        return new Tenant(name, name == null ? exchange.routed().source() : null);
     }
 }

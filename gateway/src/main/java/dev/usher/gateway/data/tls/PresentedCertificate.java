@@ -1,9 +1,12 @@
 package dev.usher.gateway.data.tls;
 
+import dev.usher.gateway.core.config.listener.CertificateField;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateRevokedException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -25,6 +28,12 @@ public final class PresentedCertificate {
     private long authoritiesNotAfterSeconds = Long.MAX_VALUE;
     private @Nullable ClientCertificateVerifier checkedBy;
     private @Nullable String problem;
+
+    /// The last result of [#attributes], with its arguments; null before the first.
+    private @Nullable Attributes attributes;
+
+    private record Attributes(
+            Map<String, CertificateField> fields, Map<String, String> others, Map<String, String> all) {}
 
     /// Creates the state of a connection before its handshake.
     ///
@@ -55,6 +64,19 @@ public final class PresentedCertificate {
     /// The certificate's subject in the form of RFC 2253; null without a certificate.
     public @Nullable String subject() {
         return subject;
+    }
+
+    /// Returns the attributes that `senders` takes from this certificate, and those of `others` that it lacks. The
+    /// subject is not parsed again for each request.
+    public Map<String, String> attributes(SenderAttributes senders, Map<String, String> others) {
+        var fields = senders.certificateFields();
+        if (subject == null || fields.isEmpty()) {
+            return others;
+        }
+        if (attributes == null || !attributes.fields.equals(fields) || !attributes.others.equals(others)) {
+            attributes = new Attributes(fields, others, SenderAttributes.merge(senders.ofCertificate(subject), others));
+        }
+        return attributes.all;
     }
 
     /// The certificate's serial number and issuer, which identify it as the subject does not; null without a

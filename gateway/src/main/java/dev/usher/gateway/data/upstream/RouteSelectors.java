@@ -27,18 +27,19 @@ public final class RouteSelectors {
         this.mayUseDirectors = mayUseDirectors;
     }
 
-    /// Finds or creates the Director selector for the route of `exchange`, and makes it select from the
-    /// exchange's cluster from now on.
+    /// Finds or creates the Director selector for the route and the attributes of `exchange`, and makes it select
+    /// from the exchange's cluster from now on.
     @SuppressWarnings("ReferenceEquality") // Unchanged routes are the same list in the next snapshot.
     public ServiceDirectorSelector of(AuthenticatedExchange exchange) {
         var routed = exchange.routed();
         if (routed.listener().routes() != routes) {
             renumber(routed.listener().routes());
         }
+        var ofRoute = exchange.withoutSenderAttributes();
         var selector = byIndex.computeIfAbsent(
-                routed.route(), _ -> new ServiceDirectorSelector(clusters, exchange, protocol, mayUseDirectors));
-        selector.reroute(exchange);
-        return selector;
+                routed.route(), _ -> new ServiceDirectorSelector(clusters, ofRoute, protocol, mayUseDirectors));
+        selector.reroute(ofRoute);
+        return selector.forSender(exchange.attributes());
     }
 
     private static Object conditionsOf(RoutingRule route) {

@@ -10,6 +10,7 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.data.count.ClusterCounts;
 import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.DirectorSelector;
@@ -21,6 +22,8 @@ import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +36,29 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     private final boolean exportsOtlp;
     private final Predicate<ConfigurationSnapshot> mayUseDirectors;
 
-    /// The exchange whose route names the cluster and the service. It is kept without its allow-lists and deny
-    /// lists, because queues, shared connections and judges of closes keep a selector for longer than any
-    /// snapshot.
-    private AuthenticatedExchange exchange;
+    private final Route route;
+
+    /// The attributes that were given to [#withAttributes]; null if the selector has those of its route.
+    private final @Nullable Map<String, String> attributes;
+
+    private final int hash;
 
     private @Nullable DirectorChoice lastChoice;
+
+    /// The route of a selector, which those from [#withAttributes] share with it.
+    private static final class Route {
+        /// The exchange whose route names the cluster and the service. It is kept without its allow-lists and deny
+        /// lists, because queues, shared connections and judges of closes keep a selector for longer than any
+        /// snapshot.
+        AuthenticatedExchange exchange;
+
+        Map<String, String> attributes;
+
+        Route(AuthenticatedExchange exchange, Map<String, String> attributes) {
+            this.exchange = exchange;
+            this.attributes = attributes;
+        }
+    }
 
     /// Creates a selector for the service to which `exchange` is routed.
     ///
@@ -49,20 +69,27 @@ public final class ServiceDirectorSelector implements DirectorSelector {
             AuthenticatedExchange exchange,
             ListenerProtocol protocol,
             Predicate<ConfigurationSnapshot> mayUseDirectors) {
-        this(clusters, exchange.withoutLists(), Traffic.ofDevices(protocol), protocol.exportsOtlp(), mayUseDirectors);
+        this.clusters = clusters;
+        this.traffic = Traffic.ofDevices(protocol);
+        this.exportsOtlp = protocol.exportsOtlp();
+        this.mayUseDirectors = mayUseDirectors;
+        this.route = new Route(exchange.withoutLists(), exportsOtlp ? exchange.attributes() : Map.of());
+        this.attributes = null;
+        this.hash = route.hashCode();
     }
 
     private ServiceDirectorSelector(
+            ServiceDirectorSelector model,
             EventLoopClusters clusters,
-            AuthenticatedExchange exchange,
-            Traffic traffic,
-            boolean exportsOtlp,
-            Predicate<ConfigurationSnapshot> mayUseDirectors) {
-        this.mayUseDirectors = mayUseDirectors;
-        this.traffic = traffic;
-        this.exportsOtlp = exportsOtlp;
+            Route route,
+            @Nullable Map<String, String> attributes) {
         this.clusters = clusters;
-        this.exchange = exchange;
+        this.traffic = model.traffic;
+        this.exportsOtlp = model.exportsOtlp;
+        this.mayUseDirectors = model.mayUseDirectors;
+        this.route = route;
+        this.attributes = attributes;
+        this.hash = route.hashCode() + Objects.hashCode(attributes);
     }
 
     @Override
@@ -72,17 +99,37 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     /// Returns a copy of this selector for use on the event loop that owns `ofEventLoop`.
     public ServiceDirectorSelector copyFor(EventLoopClusters ofEventLoop) {
-        return new ServiceDirectorSelector(ofEventLoop, exchange, traffic, exportsOtlp, mayUseDirectors);
+        return new ServiceDirectorSelector(this, ofEventLoop, new Route(route.exchange, attributes()), null);
     }
 
-    /// Makes this selector pick from the cluster and service of `next` from now on.
+    @Override
+    public ServiceDirectorSelector withAttributes(Map<String, String> others) {
+        return others.equals(attributes()) ? this : new ServiceDirectorSelector(this, clusters, route, others);
+    }
+
+    /// Returns the selector for a sender with `all` these attributes, if many senders share this selector's route.
+    /// Senders get equal selectors, and so share their backlogs, if their messages can share a request.
+    public ServiceDirectorSelector forSender(Map<String, String> all) {
+        return exportsOtlp ? withAttributes(routed().attributesInRequest(all)) : this;
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        return attributes == null ? route.attributes : attributes;
+    }
+
+    /// Makes this selector pick from the cluster and service of `next` from now on. It keeps its attributes, since
+    /// messages that have arrived with them may still wait, and adds those of `next` that it lacks.
     public void reroute(AuthenticatedExchange next) {
-        exchange = next.withoutLists();
+        route.exchange = next.withoutLists();
+        if (exportsOtlp) {
+            route.attributes = SenderAttributes.merge(route.attributes, next.attributes());
+        }
     }
 
     @Override
     public RoutedExchange routed() {
-        return exchange.routed();
+        return route.exchange.routed();
     }
 
     /// Returns the result of the last pick, which says why other Directors were excluded; null before the first
@@ -93,7 +140,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     @Override
     public @Nullable EndpointHealth pick(Set<DirectorRuntimeState> avoided) {
-        return pick(avoided, HashKeys.of(exchange, ServerName.NONE));
+        return pick(avoided, HashKeys.of(route.exchange, ServerName.NONE));
     }
 
     @Override
@@ -109,7 +156,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         long lastResort = service.rotation().cluster().bitsOf(avoided);
         long target = traffic == Traffic.BYTES && avoided.isEmpty()
                 ? clusters.reconnectTargets.takeForTcp(
-                        exchange.routed(), service.rotation().cluster())
+                        routed(), service.rotation().cluster())
                 : 0;
         lastChoice = service.picker()
                 .choose(service.picker()
@@ -163,7 +210,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         var cluster = cluster();
         return cluster != null
                 && endpoint.director().cluster().equals(cluster.cluster().name())
-                && endpoint.address().service().equals(exchange.routed().service())
+                && endpoint.address().service().equals(routed().service())
                 && endpoint.belongsTo(cluster.cluster());
     }
 
@@ -181,7 +228,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     @Override
     public HealthSettings healthSettings() {
         var cluster = cluster();
-        return (cluster == null ? exchange.routed().cluster() : cluster.cluster()).health();
+        return (cluster == null ? routed().cluster() : cluster.cluster()).health();
     }
 
     @Override
@@ -215,21 +262,39 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     private @Nullable ClusterConnectionPools cluster() {
-        return clusters.cluster(exchange.routed().cluster());
+        return clusters.cluster(routed().cluster());
     }
 
     /// Whether the exports of Devices would lack a tenant. No Director is selected then, so their messages wait.
     private boolean lacksTenantAt(Cluster cluster) {
-        return exportsOtlp && cluster.service(exchange.routed().service()).failsWithoutToken();
+        return exportsOtlp && cluster.service(routed().service()).lacksTenant(attributes());
+    }
+
+    @Override
+    public boolean lacksAttribute() {
+        var cluster = exportsOtlp ? cluster() : null;
+        return cluster != null && cluster.cluster().service(routed().service()).lacksAttribute(attributes());
     }
 
     private @Nullable ServicePools service() {
-        var service = clusters.service(exchange.routed());
+        var service = clusters.service(routed());
         return service != null
                         && service.rotation().cluster().cluster().enabled()
                         && !lacksTenantAt(service.rotation().cluster().cluster())
                         && mayUseDirectors.test(clusters.appliedSnapshot())
                 ? service
                 : null;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof ServiceDirectorSelector other
+                && route.equals(other.route)
+                && Objects.equals(attributes, other.attributes);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
     }
 }

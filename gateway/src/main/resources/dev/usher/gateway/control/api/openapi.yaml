@@ -3534,7 +3534,7 @@ components:
               required: [line, device]
               properties:
                 line: {type: integer}
-                device: {type: object, additionalProperties: {type: string}, description: Without the keys of empty cells}
+                device: {type: object, additionalProperties: {type: [string, object]}, description: Without the keys of empty cells}
         ignored_columns: {type: array, items: {type: string}}
         notes: {type: array, items: {type: string}, description: "Which columns gave the Devices, and which titles were left out"}
         warnings: {type: array, items: {type: string}, description: The rows and addresses that were left out}
@@ -3547,7 +3547,7 @@ components:
       additionalProperties: false
       required: [devices]
       properties:
-        devices: {type: array, minItems: 1, maxItems: 250, items: {$ref: "#/components/schemas/DeviceUpdate"}, description: "Each needs a name, and a new one a type"}
+        devices: {type: array, minItems: 1, maxItems: 250, items: {$ref: "#/components/schemas/DeviceUpdate"}, description: "The `attributes` of an item are added to those that its Device has. Each needs a name, and a new one a type"}
     DevicesImported:
       type: object
       required: [imported, updated, unchanged]
@@ -3578,6 +3578,7 @@ components:
         name: {type: [string, "null"]}
         type: {type: [string, "null"]}
         address: {type: [string, "null"]}
+        attributes: {type: object, additionalProperties: {type: string}}
         director: {type: [string, "null"], description: The Director that it is assigned to}
         cluster: {type: [string, "null"], description: The cluster that it is assigned to}
         revision: {type: integer}

@@ -59,7 +59,7 @@ const CAUSES = {
   tls_handshake_failed: 'The TLS handshake failed',
   tls_on_plain_syslog: 'TLS at a plain port',
   token_ambiguous: 'Two clusters accept the token',
-  token_attribute_missing: 'The token lacks an attribute',
+  token_attribute_missing: 'The sender lacks an attribute',
   token_expired: 'Expired token',
   token_missing: 'No token',
   token_revoked: 'Revoked token',

@@ -6,9 +6,12 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.control.store.ReadTransaction;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +92,29 @@ class DeviceImportTest {
         assertThat(done(importAll(List.of(DEVICE), false))).isEqualTo(new DeviceImport.Counts(0, 0, 1));
         assertThat(codes(importAll(List.of(DEVICE.copy().put("type", "other")), false)))
                 .containsExactly("name_taken");
+    }
+
+    @Test
+    void columnsOfAttributesAddToThoseThatADeviceHas() {
+        importTable("name,type,Tenant,attribute.siteId,Owner\nfw,x,net,rome,Ann");
+
+        importTable("name,tenant,attribute.siteId\nfw,pay,");
+
+        assertThat(editors.store.read(ReadTransaction::devices).join())
+                .map(DeviceRow::attributes)
+                .containsExactly(Map.of("tenant", "pay", "siteId", "rome"));
+    }
+
+    @Test
+    void anAttributeThatCannotBeAHeaderIsRefused() {
+        var device = DEVICE.copy().put("attributes", JsonObject.of("tenant", "a\r\nb"));
+
+        assertThat(codes(importAll(List.of(device), true))).containsExactly("invalid_value");
+    }
+
+    private void importTable(String text) {
+        var rows = DeviceListReader.read(text).devices();
+        done(importAll(rows.stream().map(DeviceListReader.DeviceLine::device).toList(), true));
     }
 
     private CompletableFuture<ChangeResult<DeviceImport.Counts>> importAll(

@@ -17,8 +17,10 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.delivery.RouteQueue;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.pipeline.syslog.SpoolRouter;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.policy.TokenOwner;
@@ -27,6 +29,7 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -38,6 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterOfTest {
+
+    private static final SpoolOrigin SPOOLED = new SpoolOrigin(IpAddress.v4(2), 0, IpAddress.v4(0), 0, "", "");
     private static final int CLUSTERS = 5;
     private static final long NOW_MILLIS = 1_800_000_000_000L;
     private static final String BY_TOKEN = "{target: {cluster_of: token}}";
@@ -103,7 +108,7 @@ class ClusterOfTest {
                 forEachCluster(ClusterOfTest::pool),
                 true);
 
-        var routed = SpoolRouter.route(queue, stages.snapshot, stages.policy, IpAddress.v4(2), ServerName.NONE);
+        var routed = SpoolRouter.route(queue, stages.snapshot, stages.policy, SPOOLED);
 
         assertThat(routed == null ? "waits" : routed.cluster().name().value()).isEqualTo(expected);
     }
@@ -114,7 +119,7 @@ class ClusterOfTest {
     void spooledMessagesOfADeletedClusterFollowTheirDevice(boolean complete, String expected) {
         var stages = new Stages("routes: [{target: {cluster_of: device}}, " + REST + "]", pool(2), complete);
 
-        var routed = SpoolRouter.route("default", stages.snapshot, stages.policy, IpAddress.v4(2), ServerName.NONE);
+        var routed = SpoolRouter.route("default", stages.snapshot, stages.policy, SPOOLED);
 
         assertThat(routed == null ? "waits" : routed.cluster().name().value()).isEqualTo(expected);
     }
@@ -206,7 +211,7 @@ class ClusterOfTest {
             IntStream.range(0, CLUSTERS)
                     .forEach(number -> devices.put(IpAddress.v4(number), new ClusterName("c" + number)));
             snapshot = new SnapshotBuilder("").build(file.listeners(), file.clusters(), complete);
-            policy = snapshot.listeners().values().iterator().next().withDeviceClusters(devices);
+            policy = snapshot.listeners().values().iterator().next().withDevices(devices, Map.of());
         }
 
         String outcome(int source, int owner) {
@@ -232,6 +237,11 @@ class ClusterOfTest {
         @Override
         public boolean hasInvalidCertificate(ListenerPolicy listener, long now) {
             return false;
+        }
+
+        @Override
+        public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
+            return senders.ofDevice(source);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.RevokedToken;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -69,7 +70,7 @@ class TokenTrafficIT {
     void aNewRequestWithARevokedTokenIsLoggedAsSuch() throws Exception {
         try (var gateway = gateway();
                 var client = RawClient.connect(gateway.port())) {
-            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), Map.of(ONE, new TokenName("one"))));
+            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), Map.of(ONE, new RevokedToken(new TokenName("one"), Map.of()))));
 
             client.send("GET / HTTP/1.1\r\nHost: usher\r\nAuthorization: Bearer token-one\r\n\r\n");
 

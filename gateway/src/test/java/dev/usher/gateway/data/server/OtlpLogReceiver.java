@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
@@ -38,7 +39,8 @@ public final class OtlpLogReceiver implements AutoCloseable {
 
     private final HttpServer server;
 
-    record Stored(Map<String, String> resource, String text, long nanos) {}
+    /// @param tenant the header `X-Scope-OrgID` of the record's request, or `none`
+    record Stored(Map<String, String> resource, String text, long nanos, String tenant) {}
 
     public OtlpLogReceiver() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
@@ -47,7 +49,8 @@ public final class OtlpLogReceiver implements AutoCloseable {
             connections.add(exchange.getRemoteAddress());
             var body = exchange.getRequestBody();
             var records = read(
-                    exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body);
+                    exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body,
+                    Objects.toString(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"), "none"));
             int code = status.applyAsInt(records.stream().map(Stored::text).toList());
             if (asksToLogIn) {
                 exchange.getResponseHeaders().add("content-type", "text/html; charset=utf-8");
@@ -69,7 +72,7 @@ public final class OtlpLogReceiver implements AutoCloseable {
         server.start();
     }
 
-    private static List<Stored> read(InputStream body) throws IOException {
+    private static List<Stored> read(InputStream body, String tenant) throws IOException {
         var records = new ArrayList<Stored>();
         for (var device : ExportLogsServiceRequest.parseFrom(body).getResourceLogsList()) {
             var resource = device.getResource().getAttributesList().stream()
@@ -77,8 +80,8 @@ public final class OtlpLogReceiver implements AutoCloseable {
                             KeyValue::getKey, each -> each.getValue().getStringValue()));
             device.getScopeLogs(0)
                     .getLogRecordsList()
-                    .forEach(each ->
-                            records.add(new Stored(resource, each.getBody().getStringValue(), each.getTimeUnixNano())));
+                    .forEach(each -> records.add(
+                            new Stored(resource, each.getBody().getStringValue(), each.getTimeUnixNano(), tenant)));
         }
         return records;
     }
@@ -89,6 +92,13 @@ public final class OtlpLogReceiver implements AutoCloseable {
 
     public List<String> texts() {
         return List.copyOf(stored).stream().map(Stored::text).toList();
+    }
+
+    /// Returns the tenant and the text of each record, with a space between them.
+    public List<String> tenantsAndTexts() {
+        return List.copyOf(stored).stream()
+                .map(each -> each.tenant + " " + each.text)
+                .toList();
     }
 
     @Override

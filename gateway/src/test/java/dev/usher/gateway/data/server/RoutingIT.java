@@ -381,7 +381,7 @@ class RoutingIT {
     }
 
     private static void assignToStandby(TestGateway gateway) {
-        gateway.changeListener(listener -> listener.withDeviceClusters(Map.of(IpAddress.v4(0x7f000001), STANDBY)));
+        gateway.changeListener(listener -> listener.withDevices(Map.of(IpAddress.v4(0x7f000001), STANDBY), Map.of()));
         gateway.awaitReauthorised();
     }
 

@@ -2,7 +2,10 @@ package dev.usher.gateway.app.cli.base;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Parses `NAME=VALUE` pairs, with one constant for each place where they can stand. Quotes around a value are
@@ -33,6 +36,19 @@ public enum TypedAttributes {
         var nested = NEXT_PAIR + "[^=,;\\h]" + nestedRest;
         var value = "(?:(?<quoted>" + QUOTED + ")|(?<plain>" + nested + "|" + plain + "))";
         pair = Pattern.compile(name + value + "(?:[\\h,;]+(?=" + NEXT_PAIR + ")|" + trailer + "$)");
+    }
+
+    /// Returns the attributes in the values of the flag `--attribute`.
+    ///
+    /// @param wrongUsage creates the exception for a value that cannot be read
+    public static Map<String, String> ofFlags(List<String> texts, Function<String, RuntimeException> wrongUsage) {
+        var byName = new LinkedHashMap<String, String>();
+        for (var text : texts) {
+            if (!FLAG.read(text, byName)) {
+                throw wrongUsage.apply("--attribute: " + text + " (expected: NAME=VALUE, each name once)");
+            }
+        }
+        return byName;
     }
 
     /// Adds the `NAME=VALUE` pairs of `text` to `attributes`. Returns false if the text has anything else, or a

@@ -35,7 +35,8 @@ final class ImportDevicesCommand extends ApiCommand {
             required = true,
             paramLabel = "FILE",
             description =
-                    "CSV with the columns name, type, address and cluster; - for standard input. An empty cell changes nothing.")
+                    "CSV with the columns name, type, address and cluster, and any tenant or attribute.NAME; - for"
+                            + " standard input. An empty cell changes nothing.")
     private Path file = Path.of("-");
 
     @Option(

@@ -12,6 +12,7 @@ import dev.usher.gateway.app.cli.api.ResourceReader;
 import dev.usher.gateway.app.cli.base.BaseCommand;
 import dev.usher.gateway.app.cli.base.OutputCommand;
 import dev.usher.gateway.app.cli.base.TypedArguments;
+import dev.usher.gateway.app.cli.base.TypedAttributes;
 import dev.usher.gateway.app.cli.token.AccessTokenCommands;
 import dev.usher.gateway.control.cluster.rules.NewNameRule;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
@@ -346,6 +347,12 @@ public final class CreateCommand extends BaseCommand.Group {
                         + " This is only a record, as gateways route nothing to a standalone Director.")
         private @Nullable String director;
 
+        @Option(
+                names = "--attribute",
+                paramLabel = "NAME=VALUE",
+                description = "An attribute, such as tenant=net; may be repeated.")
+        private List<String> attributes = new ArrayList<>();
+
         @Override
         public Integer call() throws IOException {
             var body = new JsonObject()
@@ -353,6 +360,9 @@ public final class CreateCommand extends BaseCommand.Group {
                     .put("address", address)
                     .put("cluster", cluster)
                     .put("director", director == null ? null : knownNames().director(TypedText.strip(director)));
+            if (!attributes.isEmpty()) {
+                body.put("attributes", TypedAttributes.ofFlags(attributes, this::wrongUsage));
+            }
             return print(create(ResourceKind.DEVICE, body), _ -> "");
         }
     }

@@ -15,7 +15,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -150,13 +149,7 @@ public final class AccessTokenCommands {
         }
 
         private Map<String, String> attributesOfFlags() {
-            var byName = new LinkedHashMap<String, String>();
-            for (var text : attributes) {
-                if (!TypedAttributes.FLAG.read(text, byName)) {
-                    throw wrongUsage("--attribute: " + text + " (expected: NAME=VALUE, each name once)");
-                }
-            }
-            return byName;
+            return TypedAttributes.ofFlags(attributes, this::wrongUsage);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.config.ListenerLoops;
 import dev.usher.gateway.core.config.OtlpServiceCheck;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
@@ -177,16 +178,18 @@ final class ClusterDirectorRules {
 
     /// Adds a violation for each problem between the cluster's services and a listener that sends them OTLP. It
     /// reports only problems that the request adds, as a listener may have come after the cluster. A tenant
-    /// from tokens is a problem only if Devices are registered in the cluster.
+    /// from an attribute is a problem only if a Device that is registered in the cluster would lack it.
     private static void checkOtlpServices(
             ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
         var row = context.cluster(settings.name());
         List<ClusterSettings> before = row == null ? List.of() : List.of(row.settings());
-        boolean hasDevices = context.devices().stream()
-                .anyMatch(device -> device.address() != null && settings.name().equals(device.cluster()));
+        var devices = context.devices().stream()
+                .filter(device -> device.address() != null && settings.name().equals(device.cluster()))
+                .map(DeviceRow::attributes)
+                .toList();
         for (var listener : context.declared().listenerSettings()) {
-            var known = OtlpServiceCheck.problems(listener, before, _ -> hasDevices);
-            OtlpServiceCheck.problems(listener, List.of(settings), _ -> hasDevices).stream()
+            var known = OtlpServiceCheck.problems(listener, before, devices);
+            OtlpServiceCheck.problems(listener, List.of(settings), devices).stream()
                     .filter(problem -> !known.contains(problem))
                     .forEach(problem -> violations.addAt("services", Code.INVALID_VALUE, problem));
         }

@@ -61,8 +61,12 @@ public final class DeviceRules {
             checkAssignment(context, after, violations);
             warnIfTrafficStays(context, before, after, violations);
         }
-        if (!Objects.equals(after.cluster(), before.cluster()) || !Objects.equals(after.address(), before.address())) {
+        boolean moves =
+                !Objects.equals(after.cluster(), before.cluster()) || !Objects.equals(after.address(), before.address());
+        if (moves || !after.attributes().equals(before.attributes())) {
             checkTenant(context, after, violations);
+        }
+        if (moves) {
             ServiceWarnings.addOfDevice(context, after, violations);
         }
         return violations.hasNoErrors() ? after : null;
@@ -104,7 +108,8 @@ public final class DeviceRules {
         var cluster = declared == null && stored != null ? stored.settings() : declared;
         if (cluster != null) {
             context.declared().listenerSettings().stream()
-                    .flatMap(listener -> OtlpServiceCheck.problemsOfDevices(listener, cluster).stream())
+                    .flatMap(listener ->
+                            OtlpServiceCheck.problemsOfDevice(listener, cluster, device.attributes()).stream())
                     .findFirst()
                     .ifPresent(problem -> violations.addAt("cluster", Code.INVALID_VALUE, problem));
         }

@@ -25,7 +25,7 @@ final class SqlSchemaMigrator {
     static final int LATEST_VERSION = 13;
 
     /// Number of the newest migration in the folder `additions`.
-    static final int LATEST_ADDITION = 11;
+    static final int LATEST_ADDITION = 12;
 
     static final String MIGRATIONS_FOLDER = "dev/usher/gateway/control/store/sql/";
 

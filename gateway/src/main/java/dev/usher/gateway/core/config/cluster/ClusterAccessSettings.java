@@ -6,8 +6,8 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SourceFileReader;
+import dev.usher.gateway.core.model.RevokedToken;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.SourceFile;
 import java.util.List;
@@ -76,12 +76,12 @@ public record ClusterAccessSettings(
     /// The cluster's access tokens.
     ///
     /// @param enabled whether requests need a token
-    /// @param revoked the names of tokens that the store has revoked; they are not in `list`
+    /// @param revoked the tokens that the store has revoked; they are not in `list`
     public record Tokens(
             boolean enabled,
             List<AccessTokenSettings> list,
             List<IssuerSettings> issuers,
-            Map<TokenDigest, TokenName> revoked) {
+            Map<TokenDigest, RevokedToken> revoked) {
 
         private static final Key<Boolean> ENABLED = Keys.bool("enabled")
                 .defaultNote("true if there are tokens or issuers")
@@ -160,7 +160,8 @@ public record ClusterAccessSettings(
 
     /// Returns a copy with another list of tokens, and other revoked tokens. The address lists and the issuers
     /// stay.
-    public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+    public ClusterAccessSettings withTokens(
+            List<AccessTokenSettings> list, Map<TokenDigest, RevokedToken> revoked) {
         return new ClusterAccessSettings(
                 restriction, deny, denyFile, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
     }

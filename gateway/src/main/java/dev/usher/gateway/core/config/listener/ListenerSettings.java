@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,11 @@ public record ListenerSettings(
         var all = routes.stream().flatMap(route -> route.forClusters(clusters)).toList();
         return new ListenerSettings(
                 name, protocol, address, tls, trustedProxies, tokenRequirement, all, limits, timeouts);
+    }
+
+    /// Returns the field of a client's certificate for each attribute that it supplies.
+    public Map<String, CertificateField> clientAttributes() {
+        return tls == null ? Map.of() : tls.clientAttributes();
     }
 
     /// Returns whether clients of `route` need a token: always with `cluster_of: token`, and otherwise as the

@@ -10,19 +10,23 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Certificates, versions and ciphers of a listener, and the certificates that it asks of clients.
 ///
+/// @param clientAttributes the field of a client's certificate for each attribute that it supplies
 /// @param servesHttp whether HTTP/2 and HTTP/1.1 are offered by ALPN
 public record ListenerTlsSettings(
         List<CertificateFileSettings> certificates,
         MinVersion minVersion,
         @Nullable Path clientAuthorities,
         @Nullable Path revocationLists,
+        Map<String, CertificateField> clientAttributes,
         List<CipherSuite> ciphers,
         boolean servesHttp) {
 
@@ -48,8 +52,16 @@ public record ListenerTlsSettings(
                             + " `X-Usher-Client-Subject`."),
             file("crl_file")
                     .in("revocationLists")
-                    .check((_, values) -> checkRevocationLists(values))
+                    .check((_, values) -> checkAuthorities("crl_file", values))
                     .doc("Revocation lists in PEM or DER, signed by the authorities of `client_ca_file`."),
+            TokenAttributes.key(
+                            "client_attributes",
+                            value("", CertificateField.EXPECTED, CertificateField::parse, CertificateField::name)
+                                    .required())
+                    .check(ListenerTlsSettings::checkClientAttributes)
+                    .doc("Attributes that a sender without a token takes from the subject of its certificate, such as"
+                            + " `{tenant: OU}`. The fields are CN, OU, O, L, ST, C, DC and UID. A field that the subject"
+                            + " has twice gives no attribute."),
             list("certificates", CertificateFileSettings.KEYS_WITH_OCSP)
                     .required("at least one of {cert_file, key_file}")
                     .doc("The certificates of the listener. It presents the one for the server name that the client"
@@ -63,12 +75,13 @@ public record ListenerTlsSettings(
 
     public ListenerTlsSettings {
         certificates = List.copyOf(certificates);
+        clientAttributes = Map.copyOf(clientAttributes);
         ciphers = ciphers.isEmpty() ? CipherSuite.DEFAULTS : List.copyOf(ciphers);
     }
 
     /// Creates TLS settings for an HTTP listener, with the default ciphers and without client certificates.
     public ListenerTlsSettings(List<CertificateFileSettings> certificates, MinVersion minVersion) {
-        this(certificates, minVersion, null, null, CipherSuite.DEFAULTS, true);
+        this(certificates, minVersion, null, null, Map.of(), CipherSuite.DEFAULTS, true);
     }
 
     /// The key `tls` of a listener.
@@ -79,9 +92,15 @@ public record ListenerTlsSettings(
                         + " plain connections. The files are loaded again within 5 seconds of a change.");
     }
 
-    private static void checkRevocationLists(Values values) {
+    private static void checkClientAttributes(Map<String, CertificateField> fields, Values values) {
+        if (!fields.isEmpty()) {
+            checkAuthorities("client_attributes", values);
+        }
+    }
+
+    private static void checkAuthorities(String key, Values values) {
         if (!values.has("client_ca_file")) {
-            values.mistake("crl_file", "has no effect (expected: together with client_ca_file)");
+            values.mistake(key, "has no effect (expected: together with client_ca_file)");
         }
     }
 

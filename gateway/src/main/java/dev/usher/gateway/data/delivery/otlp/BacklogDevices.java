@@ -6,7 +6,10 @@ import dev.usher.gateway.data.delivery.queue.BacklogContext;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
+import dev.usher.gateway.data.delivery.spool.CertificateNames;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpooledAttributes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -76,14 +79,16 @@ final class BacklogDevices implements RefusalPolicy.BacklogFacts {
         return queue.waitingBytes() > 0 || replayed != null && replayed.hasUnread();
     }
 
-    /// Returns the last message of the replayed queue if it is known, is from `device`, and is in no export yet;
-    /// else null.
+    /// Returns the last message of the replayed queue if it is known, is from `device`, has arrived with the
+    /// attributes and the certificate of `origin`, and is in no export yet; else null.
     @Nullable
-    SpoolBatch newestOf(IpAddress device) {
+    SpoolBatch newestOf(IpAddress device, SpoolOrigin origin) {
         var newest = hasMore() && replayed != null ? replayed.newest() : null;
         return newest != null
                         && newest.export() != null
                         && newest.origin().source().equals(device)
+                        && SpooledAttributes.of(newest.origin()).equals(SpooledAttributes.of(origin))
+                        && CertificateNames.of(newest.origin()).equals(CertificateNames.of(origin))
                 ? newest
                 : null;
     }

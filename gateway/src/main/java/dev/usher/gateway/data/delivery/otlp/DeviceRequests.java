@@ -55,7 +55,7 @@ final class DeviceRequests extends RequestSequence {
     }
 
     private void follow(Function<RefusalPolicy.Later, RefusalPolicy.Action> policy) {
-        var newest = share.devices.newestOf(device);
+        var newest = share.devices.newestOf(device, share.origin);
         var rest = new RefusalPolicy.Later(
                 later.messages(), share.devices.hasMore(), share.isCutShort, newest == null ? null : stampOf(newest));
         switch (policy.apply(rest)) {

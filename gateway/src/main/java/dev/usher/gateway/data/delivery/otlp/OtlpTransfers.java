@@ -131,8 +131,13 @@ public final class OtlpTransfers implements Transfers {
         messages = 0;
         firstStamp = queue.next().stamp;
         boolean unanswered = owner.isIsolated() || device != null && devices.policy.wasUnansweredAlone(device);
-        var lane =
-                new SyslogExportLanes.Key(target, queue.accounting.listener(), queue.accounting.replays(), unanswered);
+        var directors = callbacks.directors();
+        var lane = new SyslogExportLanes.Key(
+                target,
+                queue.accounting.listener(),
+                queue.accounting.replays(),
+                unanswered,
+                directors.routed().attributesInRequest(directors.attributes()));
         share = new SyslogExportShare(lane, devices, lanes, callbacks, wake);
         return share;
     }

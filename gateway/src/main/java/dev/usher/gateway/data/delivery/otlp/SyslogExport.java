@@ -54,7 +54,7 @@ final class SyslogExport {
         this.history = SyslogExportHistory.of(endpoint);
         this.endpoint = endpoint;
         this.callbacks = callbacks;
-        this.directors = callbacks.directors().copy();
+        this.directors = callbacks.directors().copy().withAttributes(group.attributes());
         this.group = group;
     }
 

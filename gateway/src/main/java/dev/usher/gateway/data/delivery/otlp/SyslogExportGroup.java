@@ -32,6 +32,11 @@ final class SyslogExportGroup {
         this.lane = lane;
     }
 
+    /// Returns the attributes, such as the tenant, that all messages of the group have.
+    Map<String, String> attributes() {
+        return lane.key.attributes();
+    }
+
     /// Adds `batch` to the group, and returns the export that has taken it. Returns null if the group has started
     /// or is full, and a full group then starts. A group always takes two messages, so that a refused one has a
     /// test message.

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Limits the concurrent OTLP exports of the gateway. A listener has a *lane* to each Director, in which a few
 /// [SyslogExportGroup]s run at a time. Replays have lanes of their own, so that they delay no live message. So have
 /// Devices whose requests get no answer, because four of those would otherwise hold every group until the timeout.
+/// Each tenant has lanes of its own too, since a request can name only one.
 /// *Thread-safe:* its monitor guards the lanes and their groups.
 public final class SyslogExportLanes {
     /// The most groups in one lane. It includes the group that still takes batches, so that a batch which was taken
@@ -33,7 +34,13 @@ public final class SyslogExportLanes {
     ///
     /// @param unanswered whether the lane is for Devices whose last request of their own has had no answer, and
     ///     for isolated sources of datagrams
-    record Key(EndpointHealth endpoint, ListenerLedger listener, boolean replay, boolean unanswered) {}
+    /// @param attributes the attributes that go into the headers and the path of the lane's requests
+    record Key(
+            EndpointHealth endpoint,
+            ListenerLedger listener,
+            boolean replay,
+            boolean unanswered,
+            Map<String, String> attributes) {}
 
     synchronized DeviceStandings devicesOf(ListenerLedger listener) {
         return devices.computeIfAbsent(listener, _ -> new DeviceStandings());

@@ -63,7 +63,9 @@ final class MessageMoves implements ReplayedQueue {
     /// waiting for it.
     boolean isStuck(IpAddress device, SyslogBacklog backlog) {
         return backlog.reader() == null
-                && (backlog.transfers.isPaused() || rules.isBehind(device))
+                && (backlog.transfers.isPaused()
+                        || rules.isBehind(device)
+                        || backlog.directors().lacksAttribute())
                 && !isDue(device, backlog, true, true);
     }
 

@@ -95,7 +95,13 @@ public final class SpoolReader {
     SpoolOrigin blockedOrigin() {
         var origin = batches.isEmpty() ? head : batches.getFirst().origin();
         var directors = origin == null ? null : route(origin);
-        return directors == null || !receipt.hasDirector(directors) ? origin : null;
+        return directors == null || !receipt.hasDirector(directors) && !readsPast(directors) ? origin : null;
+    }
+
+    /// Whether messages without a Director are read all the same, because they only lack their tenant. They then move
+    /// to their Device's queue, and hold up no sender that has a tenant.
+    private boolean readsPast(DirectorSelector directors) {
+        return !isOfOneDevice && !queue.id.isAside() && directors.lacksAttribute();
     }
 
     /// Returns the next batch without removing it; null if no batch is in memory.

@@ -35,13 +35,18 @@ public record CertificateNames(String name, String subject) {
                 : new CertificateNames(decode(name), decode(find(own, 0, SUBJECT)));
     }
 
+    /// Returns the subject, or an empty text if it may have been cut to fit.
+    public String wholeSubject() {
+        return subject.length() < CHARACTERS_MAX ? subject : "";
+    }
+
     /// Encodes the names as a NOOP TLV, with one character for each byte; empty if there are no names. It must
     /// follow other TLVs, as a NOOP at the beginning is read as a [SpoolBatch.Export].
     public String toTlv() {
         return equals(NONE) ? "" : tlv(NOOP, tlv(SSL_COMMON_NAME, encode(name)) + tlv(SUBJECT, encode(subject)));
     }
 
-    private static String find(String tlvs, int from, char type) {
+    static String find(String tlvs, int from, char type) {
         int start = from;
         while (start + HEAD_BYTES <= tlvs.length()) {
             int length = (tlvs.charAt(start + 1) << Byte.SIZE) | tlvs.charAt(start + 2);
@@ -54,7 +59,7 @@ public record CertificateNames(String name, String subject) {
         return "";
     }
 
-    private static String tlv(char type, String value) {
+    static String tlv(char type, String value) {
         return String.valueOf(type) + (char) (value.length() >> Byte.SIZE) + (char) (value.length() & 0xff) + value;
     }
 

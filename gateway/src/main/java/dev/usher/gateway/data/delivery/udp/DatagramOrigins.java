@@ -5,6 +5,7 @@ import dev.usher.gateway.data.delivery.queue.BatchOrigins;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpooledAttributes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,13 @@ final class DatagramOrigins implements BatchOrigins {
     /// The origin that [#note] writes for the next message. The caller sets it before each append.
     @Nullable
     SpoolOrigin next;
+
+    /// The attributes of all these datagrams, as the spool stores them.
+    private final String tlvs;
+
+    DatagramOrigins(Map<String, String> attributes) {
+        this.tlvs = SpooledAttributes.toTlv(attributes);
+    }
 
     /// Consecutive datagrams of one source.
     private static final class Run {
@@ -74,7 +83,8 @@ final class DatagramOrigins implements BatchOrigins {
         batch.bytes().release();
         var origins = new ArrayDeque<SpoolOrigin>();
         for (var notes = ByteBuffer.wrap(bytes).position(batch.notesStart()); notes.hasRemaining(); ) {
-            origins.addFirst(new SpoolOrigin(address(notes), notes.getChar(), address(notes), notes.getChar(), "", ""));
+            origins.addFirst(
+                    new SpoolOrigin(address(notes), notes.getChar(), address(notes), notes.getChar(), "", tlvs));
         }
         var runs = new ArrayList<Run>();
         var latest = new HashMap<IpAddress, Run>();

@@ -67,7 +67,7 @@ public final class SourceBacklogs {
     private final UpstreamCallbacks callbacks;
     private final DirectorSelector directors;
 
-    private final DatagramOrigins origins = new DatagramOrigins();
+    private final DatagramOrigins origins;
     private final WeightedTurns turns;
     private final boolean byteStream;
     private final List<Outlet> active = new ArrayList<>();
@@ -112,6 +112,7 @@ public final class SourceBacklogs {
         this.settings = settings;
         this.callbacks = callbacks;
         this.directors = callbacks.directors();
+        this.origins = new DatagramOrigins(directors.attributes());
         this.turns = new WeightedTurns(directors.nextFirstTurn());
         assignSources();
         this.byteStream = active.getFirst().backlog.receipt().isByteStream();

@@ -84,7 +84,7 @@ public record PooledLogExporter(ListenerContext listener, EventLoopState state) 
                 ForwardingHeaders.NONE,
                 new IdentityFields.Cache());
         var request = new LogRequest(context, state.eventLoop, body, handle);
-        var routed = directors.routed();
+        var routed = directors.routed().withSenderAttributes(directors.attributes());
         var host = routed.cluster()
                 .service(routed.service())
                 .hostOfDirector(endpoint.address().host(), endpoint.address().port());

@@ -7,14 +7,18 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.status.BlockedReplay;
 import dev.usher.gateway.data.access.Authoriser;
 import dev.usher.gateway.data.delivery.RouteQueue;
+import dev.usher.gateway.data.delivery.spool.CertificateNames;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpooledAttributes;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.upstream.RouteSelectors;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the Directors for the batches in one queue of a spool. The batches were authorised when they arrived,
@@ -38,9 +42,7 @@ public final class SpoolRouter {
     ServiceDirectorSelector route(SpoolOrigin origin) {
         var snapshot = state.clusters.currentSnapshot();
         var policy = listener.policy(snapshot);
-        var routed = policy == null
-                ? null
-                : route(queue, snapshot, policy, origin.source(), new ServerName(origin.serverName()));
+        var routed = policy == null ? null : route(queue, snapshot, policy, origin);
         return routed == null
                 ? null
                 : selectors.of(state.fallbacks.apply(new AuthenticatedExchange(routed, null), null));
@@ -58,7 +60,7 @@ public final class SpoolRouter {
         var device = origin.source();
         var name = new ServerName(origin.serverName());
         var own = RouteQueue.clusterOf(policy, queue);
-        var routed = route(queue, snapshot, policy, device, name);
+        var routed = route(queue, snapshot, policy, origin);
         if (routed == null) {
             var missing = mayBeOfToken(queue, policy)
                     ? own
@@ -82,17 +84,20 @@ public final class SpoolRouter {
                 : new BlockedReplay.ServiceMissing(device, cluster.name(), routed.service());
     }
 
-    /// Returns the route for the spooled messages of `source` in `queue`, or null if they have none. They stay with
+    /// Returns the route for the spooled messages of `origin` in `queue`, or null if they have none. They stay with
     /// the target of their queue while it exists, a route leads there and they lack no tenant there. Otherwise they
     /// follow the present route of their source, unless a token could have chosen their cluster.
     public static @Nullable RoutedExchange route(
-            String queue, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
-        var current = Authoriser.routeSpooled(snapshot, policy, source, name);
+            String queue, ConfigurationSnapshot snapshot, ListenerPolicy policy, SpoolOrigin origin) {
+        var attributes = attributesOf(origin, policy);
+        var source = origin.source();
+        var current = with(
+                attributes, Authoriser.routeSpooled(snapshot, policy, source, new ServerName(origin.serverName())));
         if (current != null && RouteQueue.name(policy, current.route()).equals(queue)) {
             return current;
         }
         int route = routeOfQueue(queue, policy);
-        var own = route < 0 ? null : at(route, snapshot, policy, source);
+        var own = route < 0 ? null : with(attributes, at(route, snapshot, policy, source));
         if (own != null && hasService(own) && !lacksTenant(own)) {
             return own;
         }
@@ -103,6 +108,22 @@ public final class SpoolRouter {
                         ? !snapshot.complete()
                         : RouteQueue.clusterOf(queue) != null && policy.table().lacksClusters());
         return mayBeOfToken(queue, policy) || mayExist || current == null ? own : current;
+    }
+
+    /// Returns the attributes with which the messages of `origin` have arrived. Only an attribute that they lacked
+    /// then is taken from their certificate or their Device as the listener knows them now.
+    private static Map<String, String> attributesOf(SpoolOrigin origin, ListenerPolicy policy) {
+        var senders = policy.senderAttributes();
+        var attributes = SpooledAttributes.of(origin);
+        if (!attributes.keySet().containsAll(senders.certificateFields().keySet())) {
+            var subject = CertificateNames.of(origin).wholeSubject();
+            attributes = SenderAttributes.merge(attributes, senders.ofCertificate(subject));
+        }
+        return SenderAttributes.merge(attributes, senders.ofDevice(origin.source()));
+    }
+
+    private static @Nullable RoutedExchange with(Map<String, String> attributes, @Nullable RoutedExchange routed) {
+        return routed == null || attributes.isEmpty() ? routed : routed.withSenderAttributes(attributes);
     }
 
     /// Returns the index of a route to the target of `queue`, or else of a route with `cluster_of` to its cluster;
@@ -129,7 +150,7 @@ public final class SpoolRouter {
 
     private static boolean lacksTenant(RoutedExchange routed) {
         return routed.listener().syslogProtocol() == DirectorProtocol.OTLP_HTTP
-                && routed.cluster().service(routed.service()).failsWithoutToken();
+                && routed.cluster().service(routed.service()).lacksTenant(routed.senderAttributes());
     }
 
     private static boolean hasService(RoutedExchange routed) {

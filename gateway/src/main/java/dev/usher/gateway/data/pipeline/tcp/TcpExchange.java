@@ -102,7 +102,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
                         authenticated,
                         client.settings().protocol(),
                         client.admitted().listener()::mayUseDirectors),
-                client.origin());
+                client.origin(authenticated.attributes()));
         this.registry = registry;
         this.splicer = state.http.loop.splicer;
         this.authoriser = authoriser;
@@ -186,8 +186,13 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
         if (relay instanceof ByteRelay bytes && !bytes.tryFollowRoute()) {
             drainOnFormerRoute();
         } else {
+            boolean hasOtherAttributes = !next.attributes().equals(authenticated.attributes());
             authenticated = next;
             updateCopy();
+            // The messages of a connection keep the attributes with which it began.
+            if (hasOtherAttributes && settings.exportsOtlp() && relay instanceof SyslogRelay syslog) {
+                syslog.askDeviceToClose(RejectionCause.ROUTE_CHANGED, "the sender's attributes have changed");
+            }
         }
     }
 
@@ -510,6 +515,11 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     @Override
     public @Nullable Token token() {
         return authenticated.token();
+    }
+
+    @Override
+    public @Nullable String tenantWithoutToken() {
+        return authenticated.token() == null ? authenticated.tenant() : null;
     }
 
     @Override

@@ -3,10 +3,12 @@ package dev.usher.gateway.data.pipeline.tcp;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpooledAttributes;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import java.util.Map;
 
 /// The sender's side of a [TcpExchange], and what the sender has said before its data.
 ///
@@ -23,7 +25,8 @@ record TcpSender(
         return admitted.setup().settings();
     }
 
-    SpoolOrigin origin() {
+    /// Returns the origin of the connection's messages, which has the sender's `attributes` if they go by OTLP.
+    SpoolOrigin origin(Map<String, String> attributes) {
         var to = addresses.destination();
         return new SpoolOrigin(
                 admitted.client(),
@@ -31,6 +34,7 @@ record TcpSender(
                 IpAddress.of(to.getAddress()),
                 to.getPort(),
                 identity.serverName().name(),
-                identity.originTlvs(settings().protocol().syslog()));
+                identity.originTlvs(settings().protocol().syslog())
+                        + (settings().protocol().exportsOtlp() ? SpooledAttributes.toTlv(attributes) : ""));
     }
 }

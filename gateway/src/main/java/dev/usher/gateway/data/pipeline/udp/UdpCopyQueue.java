@@ -37,14 +37,18 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
     private final int filesPerSession;
     private final AtomicInteger sessions;
 
+    /// The selector for the source that was authorised last.
+    private ServiceDirectorSelector ofSource;
+
     /// Creates the queue with a relay of its own for the copies.
     ///
     /// @param routed the route of any source whose datagrams are copied to this target
     UdpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles, DatagramRelayContext context, RoutedExchange routed) {
         super(key, openFiles);
-        this.original = new AuthenticatedExchange(routed, null);
+        this.original = new AuthenticatedExchange(routed, null).withoutSenderAttributes();
         this.selector = new ServiceDirectorSelector(
                 state.clusters, original, listener.settings().protocol(), listener::mayUseDirectors);
+        this.ofSource = selector;
         this.filesPerSession = openFiles.filesOf(listener);
         var ofCopy = context.forCopy(target, this, counters, listener.meters.templatesOfCopies(target.to()));
         this.sessions = ofCopy.group.copySessions;
@@ -94,12 +98,16 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
             return RejectionCause.CLUSTER_DISABLED;
         }
         selector.reroute(copy);
+        var policy = listener.policy(state.clusters.appliedSnapshot());
+        ofSource = policy == null
+                ? selector
+                : selector.forSender(policy.senderAttributes().ofDevice(source));
         return null;
     }
 
     @Override
     public DirectorSelector directors() {
-        return selector;
+        return ofSource;
     }
 
     @Override
@@ -169,6 +177,6 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
 
     @Override
     public UpstreamCallbacks upstream(DirectorSelector directors) {
-        return new CopyUpstream(this, listener.settings(), selector, SpoolOrigin.NONE);
+        return new CopyUpstream(this, listener.settings(), (ServiceDirectorSelector) directors, SpoolOrigin.NONE);
     }
 }

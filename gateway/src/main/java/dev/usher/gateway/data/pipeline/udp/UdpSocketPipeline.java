@@ -87,6 +87,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private @Nullable ClusterName cluster;
 
     private @Nullable ServiceDirectorSelector selector;
+    private @Nullable String tenant;
     private @Nullable SpoolReplays replays;
     private boolean finishing;
 
@@ -175,6 +176,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             case StageResult.Passed(var authenticated) -> {
                 cluster = authenticated.routed().accessCluster().name();
                 selector = selectors.of(authenticated);
+                tenant = authenticated.tenant();
                 route = selector.routed();
                 yield null;
             }
@@ -184,6 +186,16 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public DirectorSelector directors() {
         return Objects.requireNonNull(selector);
+    }
+
+    @Override
+    public @Nullable String tenant() {
+        return tenant;
+    }
+
+    @Override
+    public void countForTenant(DirectorSelector directors, String tenant, long bytes, long nowNanos) {
+        state.tokenTraffic.countBytes(directors.routed().cluster().name(), tenant, bytes, nowNanos);
     }
 
     @Override

@@ -37,8 +37,17 @@ public interface DatagramCallbacks {
     @Nullable
     RejectionCause authorise(IpAddress source);
 
-    /// The Directors of the source that was authorised last; the same instance for all sources of one route.
+    /// The Directors of the source that was authorised last. They are equal for all sources of one route
+    /// whose messages can share an OTLP request.
     DirectorSelector directors();
+
+    /// The tenant of the source that was authorised last; null if it has none, and for copies.
+    default @Nullable String tenant() {
+        return null;
+    }
+
+    /// Counts bytes that a source of `tenant` has sent on the route of `directors`.
+    default void countForTenant(DirectorSelector directors, String tenant, long bytes, long nowNanos) {}
 
     /// Where the datagrams of the source that was authorised last are copied to; null if they are not copied.
     @Nullable

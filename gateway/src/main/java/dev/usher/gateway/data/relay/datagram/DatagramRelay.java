@@ -270,6 +270,7 @@ public final class DatagramRelay {
                 } else {
                     session.reroute(context.callbacks.directors());
                     session.copy = context.callbacks.copy();
+                    session.tenant = context.callbacks.tenant();
                 }
             }
         });

@@ -44,6 +44,10 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
     @Nullable
     DatagramCopy copy;
 
+    /// The tenant of the session's Device; null if it has none.
+    @Nullable
+    String tenant;
+
     private final DatagramRelayContext context;
     private final DeviceAccount account;
     private final byte[] prefix;
@@ -76,6 +80,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
         this(context, key, ownSocket, context.callbacks.directors());
         this.copy = context.callbacks.copy();
+        this.tenant = context.callbacks.tenant();
         var spool = context.callbacks.spool();
         this.replayed = spool == null || templates == null ? null : new RouteQueue(spool);
     }
@@ -115,6 +120,11 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
     @Override
     public DeviceAccount account() {
         return account;
+    }
+
+    @Override
+    public @Nullable String tenantWithoutToken() {
+        return tenant;
     }
 
     DirectorSelector directors() {
@@ -275,6 +285,9 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
             context.backlogs
                     .accounting(directors)
                     .onReceived(this, uncountedDatagrams, uncountedBytes, context.loop.nowNanos());
+            if (tenant != null) {
+                context.callbacks.countForTenant(directors, tenant, uncountedBytes, context.loop.nowNanos());
+            }
             datagrams += uncountedDatagrams;
             bytesIn += uncountedBytes;
             uncountedDatagrams = 0;

@@ -227,7 +227,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     }
 
     /// Half-closes the Device's connection. Most senders notice that, and connect again before their next message.
-    private void askDeviceToClose(RejectionCause reason, @Nullable String explanation) {
+    public void askDeviceToClose(RejectionCause reason, @Nullable String explanation) {
         if (input == Input.OPEN) {
             summary.setCause(reason, explanation);
             input = Input.CLOSING;

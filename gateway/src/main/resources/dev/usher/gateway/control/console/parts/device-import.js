@@ -44,7 +44,7 @@ function fields(form) {
     <label class="button file">Choose a CSV file… <input type="file" class="hidden" @change=${choose} /></label>
     ${field(form, '/text', 'Rows', {
       rows: 8,
-      placeholder: 'name,type,address,cluster\nfirewall-1,firewall,10.1.0.7,main',
+      placeholder: 'name,type,address,cluster,tenant\nfirewall-1,firewall,10.1.0.7,main,net',
       hint: 'Or paste them from a spreadsheet. A Device that exists is updated; an empty cell changes nothing',
     })}
   `;

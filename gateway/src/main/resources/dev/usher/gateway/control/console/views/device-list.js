@@ -8,6 +8,8 @@ import { askToImportDevices } from '../parts/device-import.js';
 import { dryRun } from '../parts/lockout.js';
 import { askToEdit, confirmDeletion, warningsOf } from '../parts/object-dialog.js';
 import { tapLink } from '../parts/senders.js';
+import { attributeTexts, lines } from '../parts/token-dialogs.js';
+import { readAttributes } from '../parts/typed-tokens.js';
 import { confirmSenders } from '../parts/warnings.js';
 import { button, link, muted, notice, status, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
@@ -27,7 +29,7 @@ const ORDERS = {
 const ABSENT = html`<span class="muted absent">–</span>`;
 
 const COLUMNS = [
-  ['Device', (row) => row.name ?? row.address, 'wraps'],
+  ['Device', nameCell, 'wraps'],
   ['State', stateCell, 'grow'],
   ['Type', (row) => row.type ?? 'Not registered', 'muted wraps widest-only'],
   ['Address', (row) => row.address ?? ABSENT, 'wraps ip widest-only'],
@@ -119,6 +121,11 @@ const refusalOf = ({ address, account }, senders) =>
     ({ name, listener, refused }) => refused && name === address && (!account || listener === account.listener),
   );
 
+function nameCell(row) {
+  const attributes = attributeTexts(row).join(', ');
+  return attributes ? html`${row.name} <p class="hint">${attributes}</p>` : (row.name ?? row.address);
+}
+
 function stateCell({ state, account, address, refusal }) {
   if (refusal) {
     const mark = refusal.refused < refusal.count ? status('warning', 'Partly refused') : status('error', 'Refused');
@@ -182,12 +189,14 @@ async function askForDevice(device, values = {}) {
     ${field(form, '/cluster', 'Cluster', { list: 'cluster-names' })}
     <datalist id="cluster-names">${clusters.map(({ name }) => html`<option value=${name}></option>`)}</datalist>
     ${field(form, '/director', 'Director', { hint: 'A standalone Director, in place of a cluster' })}
+    ${field(form, '/attributes', 'Attributes', { rows: 2, hint: 'Optional. One on each line, such as tenant=net' })}
   `;
-  const read = ({ type, address, cluster, director }) => ({
+  const read = ({ type, address, cluster, director, attributes }) => ({
     '/type': type,
     '/address': address,
     '/cluster': cluster,
     '/director': director,
+    '/attributes': attributeTexts({ attributes }).join('\n'),
   });
   const write = (form) => ({
     name: form.text('/name'),
@@ -195,6 +204,7 @@ async function askForDevice(device, values = {}) {
     address: form.text('/address') ?? null,
     cluster: form.text('/cluster') ?? null,
     director: form.text('/director') ?? null,
+    attributes: readAttributes(lines(form, '/attributes'), device?.attributes),
   });
   if (device) return askToEdit(`/devices/${device.name}`, device, { read, fields, write });
   openDialog({

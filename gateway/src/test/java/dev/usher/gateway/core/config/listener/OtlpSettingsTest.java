@@ -66,10 +66,10 @@ class OtlpSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             copy_to: {cluster: b, service: logs, source_address: proxy_v2} | '' | copy_to.source_address: proxy_v2 (expected: none or
-            copy_to: {cluster: b, service: whole}  | headers: {set: {X-Tenant: a}} | path is /{tenant} (expected: a fixed path
-            fallback: {cluster: b, service: whole} | headers: {set: {X-Tenant: a}} | path is /{tenant} (expected: a fixed path
-            '' | headers: {set: {X-Org: {token_attribute: org}}} | header X-Org comes from a token
-            '' | '' | header X-Tenant comes from a token (expected: a text or a secret in services.logs.headers.set
+            copy_to: {cluster: b, service: whole}  | headers: {set: {X-Tenant: a}} | path /{tenant} needs the attribute tenant
+            fallback: {cluster: b, service: whole} | headers: {set: {X-Tenant: a}} | path /{tenant} needs the attribute tenant
+            '' | headers: {set: {X-Org: {token_attribute: org}}} | header X-Org needs the attribute org, which a Device lacks
+            '' | '' | tls.client_attributes, or a fixed value in services.logs.headers.set
             '' | headers: {set: {Content-Encoding: gzip}} | give the service compression: gzip
             '' | path_prefix: /otlp/v1/logs/ | (expected: /otlp, as the gateway adds /v1/logs)
             '' | path_prefix: /v1/logs       | (expected: no path, as

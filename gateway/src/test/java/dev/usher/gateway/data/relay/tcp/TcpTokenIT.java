@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.RevokedToken;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.testkit.SocketDirector;
@@ -131,7 +132,7 @@ class TcpTokenIT {
             expect(director.accept(), "x");
             var usage = gateway.dataPlane().tokenUsage();
             var digests = usage.inFlightExchanges().join().keySet();
-            var revoked = Map.of(digests.iterator().next(), new TokenName("old"));
+            var revoked = Map.of(digests.iterator().next(), new RevokedToken(new TokenName("old"), Map.of()));
 
             gateway.changeAccess(null, TokenDigestIndex.of(List.of(), inStore ? revoked : Map.of()));
 

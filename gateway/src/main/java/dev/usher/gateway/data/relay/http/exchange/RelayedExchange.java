@@ -206,9 +206,10 @@ public abstract class RelayedExchange {
     /// splitter of exports, so that the retries of refused requests use up no allowance.
     private boolean countForToken() {
         boolean split = summary.exportCounts() != null && summary.cause != RejectionCause.OVERLOADED;
-        var token = summary.director == null && !split ? null : authenticated().token();
+        boolean counts = (summary.director != null || split)
+                && (authenticated().token() != null || authenticated().tenant() != null);
         long before = countedBytes;
-        if (token == null || (before == bytesFromClient() && !throttled)) {
+        if (!counts || (before == bytesFromClient() && !throttled)) {
             return false;
         }
         countedBytes = bytesFromClient();

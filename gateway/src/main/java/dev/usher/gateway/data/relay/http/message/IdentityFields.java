@@ -7,18 +7,20 @@ import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The fields that tell a Director who sent a request: the token's name, and the headers that the service sets. They
 /// replace those of the client, in the head and in the trailer. *Immutable.*
 public final class IdentityFields {
-    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, false, false);
+    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, Map.of(), false, false);
 
     /// The prefix that grpc-gateway removes from a field's name before it passes the field on as gRPC metadata.
     private static final String METADATA_PREFIX = "grpc-metadata-";
 
     private final ServiceHeaders headers;
     private final @Nullable Token token;
+    private final Map<String, String> attributes;
 
     /// Whether the request was let in without a token. Anybody can send such a request, so none of the
     /// service's secret headers is added to it.
@@ -37,7 +39,7 @@ public final class IdentityFields {
     public static final class Cache {
         private IdentityFields last = NONE;
 
-        @SuppressWarnings("ReferenceEquality") // Both are immutable, so a change makes new objects.
+        @SuppressWarnings("ReferenceEquality") // All are immutable, so a change makes new objects.
         public IdentityFields of(AuthenticatedExchange exchange, HttpHead head) {
             var headers = exchange.routed().headers();
             boolean waived = exchange.routed().tokenWaived();
@@ -45,26 +47,30 @@ public final class IdentityFields {
             if (last.waived != waived
                     || last.echoed != echoed
                     || last.headers != headers
-                    || last.token != exchange.token()) {
-                last = new IdentityFields(headers, exchange.token(), waived, echoed);
+                    || last.token != exchange.token()
+                    || last.attributes != exchange.attributes()) {
+                last = new IdentityFields(headers, exchange.token(), exchange.attributes(), waived, echoed);
             }
             return last;
         }
     }
 
-    private IdentityFields(ServiceHeaders headers, @Nullable Token token, boolean waived, boolean echoed) {
+    private IdentityFields(
+            ServiceHeaders headers,
+            @Nullable Token token,
+            Map<String, String> attributes,
+            boolean waived,
+            boolean echoed) {
         this.headers = headers;
         this.token = token;
+        this.attributes = attributes;
         this.waived = waived;
         this.echoed = echoed;
         var text = new StringBuilder(256);
         var written = echoed ? ServiceHeaders.NONE : headers;
         written.forEachFixed(waived, (name, value) -> append(text, name, value));
         for (var each : written.fromAttributes()) {
-            append(
-                    text,
-                    each.header(),
-                    token == null ? null : token.attributes().get(each.attribute()));
+            append(text, each.header(), attributes.get(each.attribute()));
         }
         this.serviceBytes = text.length();
         append(text, "X-Usher-Token-Name", token == null ? null : token.name().value());

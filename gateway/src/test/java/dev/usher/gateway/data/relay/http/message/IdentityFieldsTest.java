@@ -78,7 +78,7 @@ class IdentityFieldsTest {
                 null,
                 IpAllowList.of(List.of()),
                 ListenerSettings.TokenRequirement.AS_CLUSTER);
-        return new RoutedExchange(SOURCE, listener, SOURCE, cluster, HTTP, 0, waived, null);
+        return new RoutedExchange(SOURCE, listener, SOURCE, cluster, HTTP, 0, waived, null, Map.of());
     }
 
     private static Cluster cluster(String name) {

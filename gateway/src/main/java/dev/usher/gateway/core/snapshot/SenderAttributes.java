@@ -1,0 +1,46 @@
+package dev.usher.gateway.core.snapshot;
+
+import dev.usher.gateway.core.config.listener.CertificateField;
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Where a listener finds the attributes of a sender without a token: in its client certificate, and in the
+/// registered Device with its address. Attributes never take part in an access check. *Immutable.*
+///
+/// @param certificateFields the field of the certificate for each attribute
+/// @param devices the attributes of the Devices that have any, by address. The map is shared, and never changed.
+public record SenderAttributes(
+        Map<String, CertificateField> certificateFields, Map<IpAddress, Map<String, String>> devices) {
+
+    public static final SenderAttributes NONE = new SenderAttributes(Map.of(), Map.of());
+
+    /// Whether no sender has any attributes.
+    public boolean isEmpty() {
+        return certificateFields.isEmpty() && devices.isEmpty();
+    }
+
+    public Map<String, String> ofDevice(IpAddress source) {
+        return devices.isEmpty() ? Map.of() : devices.getOrDefault(source, Map.of());
+    }
+
+    /// Returns the attributes in a certificate's `subject`, which has the form of RFC 2253.
+    public Map<String, String> ofCertificate(String subject) {
+        if (certificateFields.isEmpty()) {
+            return Map.of();
+        }
+        var found = new HashMap<String, String>();
+        certificateFields.forEach((name, field) -> found.compute(name, (_, _) -> field.valueIn(subject)));
+        return Map.copyOf(found);
+    }
+
+    /// Returns the attributes of `preferred`, together with those of `others` that it lacks.
+    public static Map<String, String> merge(Map<String, String> preferred, Map<String, String> others) {
+        if (preferred.isEmpty() || others.isEmpty()) {
+            return preferred.isEmpty() ? others : preferred;
+        }
+        var merged = new HashMap<>(others);
+        merged.putAll(preferred);
+        return Map.copyOf(merged);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.usher.gateway.data.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.Sockets;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import dev.usher.gateway.testkit.UdpPeer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Sends the syslog of Devices with different tenants by OTLP. A Device is named by the last byte of its address.
+@Tag("quick")
+@Timeout(60)
+class SyslogTenantsIT {
+
+    private static final String TCP = "protocol: tcp, framing: lf";
+    private static final String UDP = "protocol: udp";
+
+    @AutoClose
+    private final OtlpLogReceiver store;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    SyslogTenantsIT() throws IOException {
+        store = new OtlpLogReceiver();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP})
+    void eachMessageArrivesInTheTenantOfItsDevice(String protocol) throws IOException {
+        try (var gateway = start(protocol)) {
+            var tenants = Map.of(1, "net", 2, "pay", 3, "net", 4, "shop");
+            register(gateway, tenants);
+            var expected = new ArrayList<String>();
+
+            for (int i = 0; i < 40; i++) {
+                send(gateway, protocol, 1 + i % 4, "m" + i);
+                expected.add(tenants.get(1 + i % 4) + " m" + i);
+            }
+
+            awaitStored(40);
+            assertThat(store.tenantsAndTexts()).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(gateway.metrics()).containsPattern("usher_tenant_bytes_total.*tenant=\"pay\"} [1-9]");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP})
+    void aSpooledMessageKeepsItsTenantAcrossARestart(String protocol) throws IOException {
+        try (var gateway = start(protocol)) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            register(gateway, Map.of(1, "net", 2, "pay"));
+            send(gateway, protocol, 1, "first");
+            send(gateway, protocol, 2, "other");
+            ConnectionFaults.await("both are spooled", () -> gateway.ledger().spooled() == 2);
+
+            register(gateway, Map.of(1, "shop"));
+            send(gateway, protocol, 1, "second");
+            ConnectionFaults.await("all are spooled", () -> gateway.ledger().spooled() == 3);
+        }
+
+        try (var _ = start(protocol)) {
+            awaitStored(3);
+        }
+
+        assertThat(store.tenantsAndTexts()).containsExactlyInAnyOrder("net first", "pay other", "shop second");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP})
+    void aDeviceWithoutATenantWaitsAndHoldsUpNoOther(String protocol) throws IOException {
+        try (var gateway = start(protocol)) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            register(gateway, Map.of(2, "pay"));
+            send(gateway, protocol, 1, "unknown");
+            ConnectionFaults.await("one is spooled", () -> gateway.ledger().spooled() == 1);
+            send(gateway, protocol, 2, "known");
+            ConnectionFaults.await("both are spooled", () -> gateway.ledger().spooled() == 2);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+            ConnectionFaults.await("one has left the spool", () -> gateway.ledger().confirmed() == 1);
+            assertThat(store.tenantsAndTexts()).containsExactly("pay known");
+
+            register(gateway, Map.of(1, "net"));
+            awaitStored(2);
+            assertThat(store.tenantsAndTexts()).containsExactly("pay known", "net unknown");
+        }
+    }
+
+    @Test
+    void aConnectionIsAskedToCloseWhenItsTenantChanges() throws IOException {
+        try (var gateway = start(TCP)) {
+            register(gateway, Map.of(1, "net"));
+            try (var device = Sockets.connectFrom("127.0.0.1", gateway.port())) {
+                Sockets.write(device, "before\n");
+                awaitStored(1);
+
+                register(gateway, Map.of(1, "pay"));
+
+                assertThat(Sockets.readToEnd(device)).isEmpty();
+            }
+            send(gateway, TCP, 1, "after");
+            awaitStored(2);
+            assertThat(store.tenantsAndTexts()).containsExactly("net before", "pay after");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP})
+    void aThrottledTenantHoldsUpNoOther(String protocol) throws IOException {
+        try (var gateway = start(protocol)) {
+            register(gateway, Map.of(1, "net", 2, "pay"));
+            store.status = texts -> texts.contains("flood") ? 429 : 200;
+            send(gateway, protocol, 1, "flood");
+            ConnectionFaults.await("it is spooled", () -> gateway.ledger().spooled() == 1);
+
+            send(gateway, protocol, 2, "modest");
+
+            awaitStored(1);
+            assertThat(store.tenantsAndTexts()).containsExactly("pay modest");
+        }
+    }
+
+    private TestGateway start(String protocol) {
+        var headers = new HeaderSettings(Map.of("X-Scope-OrgID", new HeaderSource.Attribute("tenant")), List.of(), false);
+        return TestGatewayOptions.with()
+                .director("a", store.port())
+                .service(new Cluster.Service(ServiceSettings.Protocol.AUTO, null, ServiceHeaders.of(headers)))
+                .listener(protocol + ", director_protocol: otlp_http, spool: {}")
+                .eventLoops(2)
+                .dataDir(folder)
+                .start();
+    }
+
+    private static void register(TestGateway gateway, Map<Integer, String> tenants) {
+        var attributes = new HashMap<IpAddress, Map<String, String>>();
+        tenants.forEach((device, tenant) ->
+                attributes.put(IpAddress.v4(0x7f00_0000 + device), Map.of("tenant", tenant, "rack", "r" + device)));
+        gateway.changeListener(listener -> listener.withDevices(Map.of(), attributes));
+        gateway.awaitReauthorised();
+    }
+
+    private static void send(TestGateway gateway, String protocol, int device, String text) throws IOException {
+        if (protocol.equals(UDP)) {
+            try (var socket = new UdpPeer("127.0.0." + device, 0)) {
+                socket.send(gateway, text);
+            }
+        } else {
+            try (var socket = Sockets.connectFrom("127.0.0." + device, gateway.port())) {
+                Sockets.write(socket, text + "\n");
+            }
+        }
+    }
+
+    private void awaitStored(int count) {
+        ConnectionFaults.await(count + " are stored", () -> store.stored.size() >= count);
+    }
+}
