@@ -684,6 +684,8 @@ clusters:
         # Is put before the path of each request, except that of a gRPC call. One segment may be an attribute of the token,
         # as in /insert/{tenant}. Default: none.
         path_prefix: /otlp
+        # Query arguments that replace the sender's; {tenant} stands for that attribute. Default: none.
+        # query: ["extra_label=team={tenant}"]
         # The Host that Directors get: sender, director (its own name), or a fixed name. Default: sender.
         host: sender
         # none, or gzip for the exports of listeners with director_protocol: otlp_http. Default: none.

@@ -20,7 +20,7 @@ public final class RuleViolationCollector {
     /// Matches the end of a key path after the name of a cluster's service, which is a key of that service's
     /// settings.
     private static final Pattern SERVICE_SETTING =
-            Pattern.compile("\\.(protocol|path_prefix|headers(\\..+)?|tls(\\.[^.]+)?)$");
+            Pattern.compile("\\.(protocol|path_prefix|query|headers(\\..+)?|tls(\\.[^.]+)?)$");
 
     private final List<RuleViolation> errors = new ArrayList<>();
     private final List<RuleViolation> warnings = new ArrayList<>();

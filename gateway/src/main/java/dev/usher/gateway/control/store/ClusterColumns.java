@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts a [ClusterRow] to the columns of its table, and back.
@@ -38,6 +39,8 @@ final class ClusterColumns implements RowFormat.Columns {
 
     private static final String SIDECAR_REVISION = "configuration";
     private static final String ACCESS = "access";
+    private static final String HEADERS = "headers";
+    private static final String QUERY = "query";
 
     /// Matches the paths of settings that may fall back to their defaults if the stored value is not understood.
     /// The defaults of these sections serve traffic as well as any other value, if not in the same way.
@@ -70,6 +73,9 @@ final class ClusterColumns implements RowFormat.Columns {
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies().withSecrets(ClusterColumns::ciphertext))
                 .forEach(policies::put);
+        servicesOf(policies)
+                .filter(service -> service.containsKey(QUERY))
+                .forEach(ClusterColumns::putQueryAmongHeaders);
         var issuers = settings.access().tokens().issuers().stream()
                 .map(issuer -> issuer.withSecret(ClusterColumns::ciphertext))
                 .toList();
@@ -218,11 +224,32 @@ final class ClusterColumns implements RowFormat.Columns {
 
     private ClusterPolicies policies(JsonObject json) {
         json.remove(StoredType.POOL.name());
+        servicesOf(json).forEach(service -> {
+            if (service.getValue(HEADERS) instanceof JsonObject headers && headers.containsKey(QUERY)) {
+                service.put(QUERY, headers.remove(QUERY));
+            }
+        });
         var parsed = ClusterPolicies.parseWithMistakes(json.encode());
         parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
         var policies = parsed.value();
         policiesUsable = policies != null && parsed.mistakes().stream().allMatch(ClusterColumns::canBeIgnored);
         return Objects.requireNonNullElse(policies, ClusterPolicies.DEFAULTS);
+    }
+
+    /// Moves a service's `query` to where it is stored. Release 0.7.0 would serve without an unknown key of the service
+    /// itself, and so without the tenant, but uses no policies that have an unknown key among the headers.
+    private static void putQueryAmongHeaders(JsonObject service) {
+        var headers = service.getJsonObject(HEADERS, new JsonObject());
+        service.put(HEADERS, headers.put(QUERY, service.remove(QUERY)));
+    }
+
+    private static Stream<JsonObject> servicesOf(JsonObject policies) {
+        return policies.getValue("services") instanceof JsonObject services
+                ? services.fieldNames().stream()
+                        .map(services::getValue)
+                        .filter(JsonObject.class::isInstance)
+                        .map(JsonObject.class::cast)
+                : Stream.empty();
     }
 
     /// Whether the cluster can serve traffic although this stored setting is not understood. That holds for a

@@ -190,6 +190,10 @@ public final class ClosedRoutes {
             return "the path " + prefix + " of " + name + " needs the attribute of a token, but the route asks for no"
                     + " token (expected: a route that requires one, or a path_prefix without an attribute)";
         }
+        if (isHttp && tenant.settings().query().attributes().stream().anyMatch(lacking)) {
+            return "the query of " + name + " needs the attribute of a token, but the route asks for no token"
+                    + " (expected: a route that requires one, or a query without an attribute)";
+        }
         return tenant.settings().headers().set().entrySet().stream()
                 .filter(header -> needsHeaders
                         && header.getValue() instanceof HeaderSource.Attribute(var attribute)
@@ -259,6 +263,7 @@ public final class ClosedRoutes {
     private static boolean lacksAttribute(AccessTokenSettings token, ServiceSettings service) {
         var prefix = service.pathPrefix();
         return (prefix != null && prefix.segment(token.attributes()) == null)
+                || service.query().missingAttribute(token.attributes()) != null
                 || service.headers().set().values().stream()
                         .anyMatch(source -> source instanceof HeaderSource.Attribute(var attribute)
                                 && !token.attributes().containsKey(attribute));

@@ -161,7 +161,7 @@ record IssuerWarnings(ClusterSettings cluster, BiConsumer<String, String> warnin
     }
 
     private void checkAttributes(String path, IssuerSettings issuer, String name, ServiceSettings service) {
-        var needed = new TreeSet<String>();
+        var needed = new TreeSet<>(service.query().attributes());
         for (var source : service.headers().set().values()) {
             if (source instanceof HeaderSource.Attribute(var attribute)) {
                 needed.add(attribute);

@@ -94,6 +94,9 @@ public final class OtlpServiceCheck {
                         + target.service() + ".headers.set)");
             }
         });
+        tenant.settings().query().attributes().stream()
+                .filter(supplied.negate())
+                .forEach(attribute -> problems.add("query needs " + lacking(attribute) + ", or a fixed value)"));
         var prefix = tenant.settings().pathPrefix();
         if (prefix != null && prefix.attribute() != null && !supplied.test(prefix.attribute())) {
             problems.add("path " + prefix + " needs " + lacking(prefix.attribute()) + ", or a fixed path)");

@@ -72,7 +72,8 @@ public final class TcpTenantCheck {
                         || TenantHeaders.isTenant(header.getKey(), header.getValue()))
                 .map(header -> header.getKey());
         var prefix = service.pathPrefix();
-        return prefix == null || prefix.attribute() == null ? headers : Stream.concat(headers, Stream.of("the path"));
+        var named = Stream.concat(headers, service.query().isEmpty() ? Stream.empty() : Stream.of("the query"));
+        return prefix == null || prefix.attribute() == null ? named : Stream.concat(named, Stream.of("the path"));
     }
 
     private static boolean shareAPort(ClusterSettings cluster, ServiceName one, ServiceName other) {

@@ -64,6 +64,10 @@ public record AuthenticatedExchange(
         if (lacksPathSegment()) {
             return true;
         }
+        var query = routed.headers().query();
+        if (!query.isEmpty() && (request.callsGrpcMethod() || query.missingAttribute(attributes()) != null)) {
+            return true;
+        }
         if (routed.tokenWaived() && request.mayBeCheckOrPreflight()) {
             return false;
         }

@@ -26,6 +26,11 @@ public interface RoutableRequest {
         return false;
     }
 
+    /// Returns how many arguments the query has, with the empty ones.
+    default int queryArguments() {
+        return 0;
+    }
+
     /// Returns how many bytes at the start of the path match `prefix` as whole segments, or -1 if the path does
     /// not begin with those segments.
     default int lengthOfSegments(String prefix) {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.exchange;
 
 import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.cluster.ServiceQuery;
 import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.IngestProtocol;
@@ -57,6 +58,7 @@ public record RoutedExchange(
         }
         var used = new HashMap<String, String>();
         headers().fromAttributes().forEach(each -> used.put(each.attribute(), attributes.get(each.attribute())));
+        headers().query().attributes().forEach(name -> used.put(name, attributes.get(name)));
         var prefix = pathPrefix();
         if (prefix != null && prefix.attribute() != null) {
             used.put(prefix.attribute(), attributes.get(prefix.attribute()));
@@ -149,6 +151,11 @@ public record RoutedExchange(
         return (pathPrefix() != null || strippedPrefix() != null) && request.pathMayLeavePrefix();
     }
 
+    /// Whether the service sets query arguments, and the request has so many that a Director might ignore them all.
+    public boolean mayCrowdOutQuery(RoutableRequest request) {
+        return !headers().query().isEmpty() && request.queryArguments() > ServiceQuery.SENDER_ARGUMENTS_MAX;
+    }
+
     /// Whether the HTTP request would get the service's secret or tenant although it may do more than send data,
     /// and the route does not name its paths. A preflight without a token gets no secret, and can do nothing.
     public boolean wouldMisuseIdentity(RoutableRequest request) {
@@ -160,7 +167,7 @@ public record RoutedExchange(
 
     /// Whether this exchange's service may get an HTTP request that was admitted for another service.
     public boolean mayTake(RoutableRequest request) {
-        return !mayLeavePrefix(request) && !wouldMisuseIdentity(request);
+        return !mayLeavePrefix(request) && !mayCrowdOutQuery(request) && !wouldMisuseIdentity(request);
     }
 
     /// Returns where a copy of this exchange's traffic goes (`copy_to`), or null if the traffic of its source

@@ -4,6 +4,7 @@ import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.cluster.ServiceQuery;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceTenant;
 import dev.usher.gateway.core.config.cluster.TenantHeaders;
@@ -19,8 +20,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The header settings of a service, prepared for requests. A folded header name is in lower case, with `-` for
-/// `_`.
+/// The headers and query arguments of a service, prepared for requests. A folded header name is in lower case,
+/// with `-` for `_`.
 ///
 /// @param named the folded names of the headers in the settings `set` and `remove`
 /// @param replaced the folded names of the headers that Directors do not get from the client: `named`, and the
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param complete whether every header has a value; false if a secret could not be decrypted
 /// @param tenantOnlyInPath see [ServiceTenant#onlyInPath]
 /// @param tenantProblem see [ServiceTenant#problem]
+/// @param query the query arguments that the service sets
 public record ServiceHeaders(
         List<String> named,
         List<String> replaced,
@@ -39,7 +41,8 @@ public record ServiceHeaders(
         boolean healthChecks,
         boolean complete,
         boolean tenantOnlyInPath,
-        @Nullable String tenantProblem) {
+        @Nullable String tenantProblem,
+        ServiceQuery query) {
     public static final ServiceHeaders NONE = of(HeaderSettings.NONE);
 
     public record FromAttribute(String header, String attribute) {}
@@ -47,7 +50,7 @@ public record ServiceHeaders(
     /// Returns the prepared headers of a service that has no path prefix, and is the only one of its cluster.
     public static ServiceHeaders of(HeaderSettings settings) {
         var service = new ServiceSettings(ServiceSettings.Protocol.AUTO, null, settings);
-        return of(new ServiceTenant(service, TenantHeaders.setsTenant(settings, null), false, null));
+        return of(new ServiceTenant(service, TenantHeaders.setsTenant(service), false, null));
     }
 
     public static ServiceHeaders of(ServiceTenant tenant) {
@@ -77,15 +80,16 @@ public record ServiceHeaders(
                 settings.healthChecks(),
                 complete,
                 tenant.onlyInPath(),
-                tenant.problem());
+                tenant.problem(),
+                tenant.settings().query());
     }
 
     /// Returns the headers to use when this service is the fallback of a service with the headers `first`. A
     /// client still cannot set the headers that `first` replaces. Headers that `first` fills from token
     /// attributes carry over, unless this service names them too. The fixed texts and secrets of `first` do not
-    /// carry over.
+    /// carry over. Its query arguments do, unless this service has their names.
     public ServiceHeaders asFallbackOf(ServiceHeaders first) {
-        if (named.containsAll(first.named) && replaced.containsAll(first.replaced)) {
+        if (named.containsAll(first.named) && replaced.containsAll(first.replaced) && first.query.isEmpty()) {
             return this;
         }
         var inherited = first.fromAttributes.stream().filter(each -> !named.contains(HeaderNames.fold(each.header)));
@@ -98,15 +102,16 @@ public record ServiceHeaders(
                 healthChecks,
                 complete,
                 tenantOnlyInPath,
-                tenantProblem);
+                tenantProblem,
+                query.asFallbackOf(first.query));
     }
 
     private static List<String> union(List<String> some, List<String> others) {
         return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
-    /// Returns the name of an attribute that a header needs and `attributes` lacks, or null if there is none.
-    /// Allocates nothing.
+    /// Returns the name of an attribute that a header or the query needs and `attributes` lacks, or null if there
+    /// is none. Allocates nothing.
     public @Nullable String missingAttribute(Map<String, String> attributes) {
         for (int i = 0; i < fromAttributes.size(); i++) {
             var attribute = fromAttributes.get(i).attribute;
@@ -114,7 +119,7 @@ public record ServiceHeaders(
                 return attribute;
             }
         }
-        return null;
+        return query.missingAttribute(attributes);
     }
 
     /// Calls `action` with the name and value of each header that has a fixed value. If the request's token is
@@ -123,10 +128,12 @@ public record ServiceHeaders(
         fixed.forEach((name, value) -> action.accept(name, waived && secret.contains(name) ? null : value.reveal()));
     }
 
-    /// Whether requests get a secret, a tenant or an attribute of their token, by these headers or by `prefix`.
+    /// Whether requests get a secret, a tenant or an attribute of their token, by these headers, the query or
+    /// `prefix`.
     public boolean lendIdentity(@Nullable PathPrefix prefix) {
         return !secret.isEmpty()
                 || !complete
+                || !query.isEmpty()
                 || !fromAttributes.isEmpty()
                 || (prefix != null && prefix.attribute() != null)
                 || TenantHeaders.areAllAmong(replaced)

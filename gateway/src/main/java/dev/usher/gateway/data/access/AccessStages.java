@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.access;
 
+import dev.usher.gateway.core.config.cluster.ServiceQuery;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.IngestRequests;
 import dev.usher.gateway.core.exchange.PresentedToken;
@@ -28,6 +29,9 @@ public abstract class AccessStages {
     /// The detail of a refusal that keeps a service's secret or tenant from a request.
     private static final String ONLY_INGEST = "The service adds a secret or a tenant, so only requests of ingest"
             + " protocols pass, unless the route names other paths with match.path_prefix (flag: --path-prefix).";
+
+    private static final String FEW_ARGUMENTS = "The query may have at most " + ServiceQuery.SENDER_ARGUMENTS_MAX
+            + " arguments where the service sets some.";
 
     final boolean isHttp;
 
@@ -87,6 +91,9 @@ public abstract class AccessStages {
                 }
                 if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
                     yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
+                }
+                if (isHttp && result instanceof Passed(var passed) && passed.routed().mayCrowdOutQuery(request)) {
+                    yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token(), FEW_ARGUMENTS);
                 }
                 // The path of a remembered request is not known.
                 if (isHttp

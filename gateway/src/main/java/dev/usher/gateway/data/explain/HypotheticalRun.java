@@ -183,9 +183,11 @@ final class HypotheticalRun {
         return switch (tenant.applyTo(result, request)) {
             case StageResult.Rejected(var cause, var rejectedRoute, var _, var words, var _) -> {
                 routed = rejectedRoute;
-                boolean namesClusters = words != null
-                        && (cause == RejectionCause.TOKEN_AMBIGUOUS || cause == RejectionCause.CLUSTER_DISABLED);
-                yield refuse(cause, namesClusters ? words : problem(cause, token, authoriser));
+                boolean isWorded = words != null
+                        && (cause == RejectionCause.TOKEN_AMBIGUOUS
+                                || cause == RejectionCause.CLUSTER_DISABLED
+                                || cause == RejectionCause.BAD_REQUEST);
+                yield refuse(cause, isWorded ? words : problem(cause, token, authoriser));
             }
             case StageResult.Passed(var passed) -> {
                 routed = passed.routed();
@@ -380,7 +382,10 @@ final class HypotheticalRun {
         }
         if (cause == null && authenticated != null && request instanceof HttpHead head) {
             var rewrite = PathRewrite.of(authenticated, head);
-            record.directorPath(rewrite == null ? null : rewrite.apply(head.path()));
+            record.directorPath(
+                    rewrite == null
+                            ? null
+                            : rewrite.apply(head.path()) + (rewrite.query().isEmpty() ? "" : "?" + rewrite.arguments()));
         }
         return record.build(cause, detail);
     }

@@ -20,6 +20,9 @@ public final class MissingTenant {
         var exchange = new AuthenticatedExchange(route, token);
         var missing = headers.missingAttribute(exchange.attributes());
         var service = "services." + route.service();
+        if (missing == null && !exchange.lacksPathSegment() && !headers.query().isEmpty()) {
+            return "a gRPC call cannot get the arguments in " + service + ".query (expected: another service for gRPC)";
+        }
         if (missing == null && !exchange.lacksPathSegment()) {
             return "a gRPC call gets no path prefix, and so no tenant (expected: a tenant in " + service
                     + ".headers.set)";

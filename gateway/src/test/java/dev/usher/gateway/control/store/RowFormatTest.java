@@ -3,17 +3,20 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.config.cluster.TenantSelection;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RowFormatTest {
 
@@ -69,6 +72,21 @@ class RowFormatTest {
         assertThat(read.map(TokenRow::digest)).contains(digest);
         assertThat(read.map(TokenRow::revokedEpochMillis)).contains(2L);
         assertThat(reader.problems()).singleElement().asString().startsWith("token a1: " + column);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", \"headers\": {\"remove\": [\"Cookie\"]}"})
+    void aQueryIsStoredWhereThePreviousReleaseCannotIgnoreIt(String headers) {
+        var policies = SampleSettings.parse("{\"services\": {\"http\": {\"query\": [\"a={b}\"]" + headers + "}}}");
+        var row = CLUSTER.withSettings(CLUSTER.settings().withPolicies(policies));
+
+        var columns = RowFormat.CLUSTER.toColumns().apply(row);
+
+        var service = new JsonObject(String.valueOf(columns.get("settings")))
+                .getJsonObject("services")
+                .getJsonObject("http");
+        assertThat(service.getJsonObject("headers").getJsonArray("query")).containsExactly("a={b}");
+        assertThat(RowFormat.CLUSTER.fromColumns().apply(columns::get)).isEqualTo(row);
     }
 
     /// Policies that are not usable leave the last ones in use, so that TLS to Directors is never weakened.

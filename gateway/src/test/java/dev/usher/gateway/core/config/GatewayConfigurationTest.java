@@ -13,6 +13,7 @@ import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.PathPrefix;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
+import dev.usher.gateway.core.config.cluster.ServiceQuery;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.config.listener.IngestProtocol;
@@ -186,6 +187,7 @@ class GatewayConfigurationTest {
                                         List.of("Cookie"),
                                         false),
                                 PathPrefix.parse("/otlp"),
+                                ServiceQuery.NONE,
                                 new DirectorHost.OfSender(),
                                 TraceSettings.DEFAULT,
                                 ServiceSettings.Compression.NONE)));

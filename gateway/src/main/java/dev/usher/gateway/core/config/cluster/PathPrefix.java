@@ -63,7 +63,7 @@ public record PathPrefix(String before, @Nullable String attribute, String after
 
     /// Whether `value` is safe as one path segment: it has only ASCII letters, digits and `._~:@-`, and not
     /// only dots. The colon is allowed because VictoriaMetrics names a tenant as `ACCOUNT:PROJECT`.
-    private static boolean isPlainSegment(String value) {
+    static boolean isPlainSegment(String value) {
         boolean onlyDots = true;
         for (int i = 0; i < value.length(); i++) {
             char next = value.charAt(i);

@@ -19,6 +19,7 @@ public record ServiceSettings(
         @Nullable Tls tls,
         HeaderSettings headers,
         @Nullable PathPrefix pathPrefix,
+        ServiceQuery query,
         DirectorHost host,
         TraceSettings traces,
         Compression compression) {
@@ -114,7 +115,8 @@ public record ServiceSettings(
                     + " their own encoding.");
 
     static final Section<ServiceSettings> KEYS = Section.of(
-                    ServiceSettings.class, PROTOCOL, TLS, HEADERS, PATH_PREFIX, HOST, TRACES, COMPRESSION)
+                    ServiceSettings.class, PROTOCOL, TLS, HEADERS, PATH_PREFIX, ServiceQuery.KEY, HOST, TRACES,
+                    COMPRESSION)
             .derive("tls", values -> values.get(TLS).toTls())
             .getter("tls", service -> TlsSection.of(service.tls));
 
@@ -128,19 +130,27 @@ public record ServiceSettings(
     /// Creates settings that keep the sender's path and host, with the default limits for split exports and no
     /// compression.
     public ServiceSettings(Protocol protocol, @Nullable Tls tls, HeaderSettings headers) {
-        this(protocol, tls, headers, null, new DirectorHost.OfSender(), TraceSettings.DEFAULT, Compression.NONE);
+        this(
+                protocol,
+                tls,
+                headers,
+                null,
+                ServiceQuery.NONE,
+                new DirectorHost.OfSender(),
+                TraceSettings.DEFAULT,
+                Compression.NONE);
     }
 
     ServiceSettings withHeaders(HeaderSettings next) {
-        return new ServiceSettings(protocol, tls, next, pathPrefix, host, traces, compression);
+        return new ServiceSettings(protocol, tls, next, pathPrefix, query, host, traces, compression);
     }
 
     ServiceSettings withTls(Tls next) {
-        return new ServiceSettings(protocol, next, headers, pathPrefix, host, traces, compression);
+        return new ServiceSettings(protocol, next, headers, pathPrefix, query, host, traces, compression);
     }
 
     ServiceSettings withPathAndHost(PathPrefix nextPrefix, DirectorHost nextHost) {
-        return new ServiceSettings(protocol, tls, headers, nextPrefix, nextHost, traces, compression);
+        return new ServiceSettings(protocol, tls, headers, nextPrefix, query, nextHost, traces, compression);
     }
 
     /// Returns the TLS settings for connections to Directors, or null for plain connections. If they have no

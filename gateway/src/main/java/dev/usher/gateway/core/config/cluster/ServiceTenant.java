@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// How the tenants of a cluster hold at one of its services. A service that sets no tenant takes the tenant headers of
-/// those that do, and a tenant from tokens goes before a fixed one. A path cannot be taken over, since each service
-/// has paths of its own. *Immutable.*
+/// those that do, and a tenant from tokens goes before a fixed one. A path or a query cannot be taken over, since
+/// each service has paths of its own. *Immutable.*
 ///
 /// @param settings the service's settings, with the headers that it takes over
 /// @param hasTenants whether any service of the cluster sets a tenant
-/// @param onlyInPath whether the service has the tenant only in its path prefix, which gRPC calls do not get
+/// @param onlyInPath whether the service has the tenant only in its path prefix or query, which gRPC calls do not get
 /// @param problem why no request to the service can be given a tenant, and what to write; null if there is no such
 ///     reason
 public record ServiceTenant(
@@ -29,13 +29,13 @@ public record ServiceTenant(
         if (models.isEmpty()) {
             return new ServiceTenant(own, false, false, null);
         }
-        if (TenantHeaders.setsTenant(own.headers(), own.pathPrefix())) {
+        if (TenantHeaders.setsTenant(own)) {
             return new ServiceTenant(own, true, tenantHeaders(own).isEmpty(), null);
         }
         if (models.values().stream().anyMatch(model -> fixesHeaderOf(model, own))) {
             return new ServiceTenant(own, true, false, null);
         }
-        if (models.values().stream().anyMatch(model -> fixesSegmentOf(model, own))) {
+        if (models.values().stream().anyMatch(model -> fixesSegmentOf(model, own) || fixesArgumentOf(model, own))) {
             return new ServiceTenant(own, true, true, null);
         }
         var problem = problem(name, models);
@@ -56,7 +56,7 @@ public record ServiceTenant(
     /// Returns the services that take the tenant from tokens, or else those with a fixed tenant, sorted by name.
     private static Map<ServiceName, ServiceSettings> models(ClusterPolicies policies) {
         var models = new TreeMap<>(policies.services());
-        models.values().removeIf(service -> !TenantHeaders.setsTenant(service.headers(), service.pathPrefix()));
+        models.values().removeIf(service -> !TenantHeaders.setsTenant(service));
         if (models.values().stream().anyMatch(ServiceTenant::takesFromToken)) {
             models.values().removeIf(service -> !takesFromToken(service));
         }
@@ -65,6 +65,7 @@ public record ServiceTenant(
 
     private static boolean takesFromToken(ServiceSettings service) {
         return TenantHeaders.hasTenant(service.pathPrefix())
+                || !service.query().withTenant().isEmpty()
                 || tenantHeaders(service).values().stream().anyMatch(HeaderSource.Attribute.class::isInstance);
     }
 
@@ -98,12 +99,21 @@ public record ServiceTenant(
                 && prefix.before().startsWith(theirs.before());
     }
 
+    /// Whether `own` has a value of its own for a query argument in which `model` has the tenant.
+    private static boolean fixesArgumentOf(ServiceSettings model, ServiceSettings own) {
+        return model.query().withTenant().stream().anyMatch(each -> own.query().replaces(each.name()));
+    }
+
     private static @Nullable String problem(ServiceName name, Map<ServiceName, ServiceSettings> models) {
         var expected = " (expected: a tenant in services." + name + ".headers.set or in its path_prefix)";
         for (var model : models.entrySet()) {
             if (TenantHeaders.hasTenant(model.getValue().pathPrefix())) {
                 return "service " + name + " has no tenant, and cannot take the one in the path of service "
                         + model.getKey() + expected;
+            }
+            if (!model.getValue().query().withTenant().isEmpty()) {
+                return "service " + name + " has no tenant, and cannot take the one in the query of service "
+                        + model.getKey() + " (expected: a tenant in services." + name + ".query or in its headers.set)";
             }
         }
         if (models.values().stream()

@@ -38,9 +38,10 @@ public final class TenantHeaders {
     }
 
     /// Whether a service with these settings tells its Directors a tenant.
-    public static boolean setsTenant(HeaderSettings headers, @Nullable PathPrefix prefix) {
-        return hasTenant(prefix)
-                || headers.set().entrySet().stream().anyMatch(set -> isTenant(set.getKey(), set.getValue()));
+    public static boolean setsTenant(ServiceSettings service) {
+        return hasTenant(service.pathPrefix())
+                || !service.query().withTenant().isEmpty()
+                || service.headers().set().entrySet().stream().anyMatch(set -> isTenant(set.getKey(), set.getValue()));
     }
 
     static boolean hasTenant(@Nullable PathPrefix prefix) {

@@ -79,7 +79,7 @@ class ServiceSettingsTest {
                     {http: {protocol: h3}}                                     | 6:33: clusters[0].services.http.protocol: h3 (expected: auto, http1, h2c, h2)
                     {http: {protocol: h2, tls: {enabled: false}}}              | 6:52: clusters[0].services.http.tls.enabled: false (expected: true with protocol: h2; h2c is HTTP/2 without TLS)
                     {http: {protocol: h2c, tls: {enabled: true}}}              | 6:53: clusters[0].services.http.tls.enabled: true (expected: false with protocol: h2c; h2 is HTTP/2 with TLS)
-                    {http: {port: 8080}}                                       | 6:23: clusters[0].services.http.port: unknown key (expected: protocol, tls, headers, path_prefix, host, traces, compression)
+                    {http: {port: 8080}}                                       | 6:23: clusters[0].services.http.port: unknown key (expected: protocol, tls, headers, path_prefix, query, host, traces, compression)
                     {http: 8080}                                               | 6:22: clusters[0].services.http: 8080 (expected: keys and values)
                     {http: {protocol: h2, tls: {cert: a}}}                     | 6:43: clusters[0].services.http.tls.cert: unknown key (expected: enabled, ca, server_name)
                     {http: {protocol: h2, tls: {ca: certs/ca.crt}}}            | 6:47: clusters[0].services.http.tls.ca: certs/ca.crt (expected: PEM; a file is given as ${file:certs/ca.crt})

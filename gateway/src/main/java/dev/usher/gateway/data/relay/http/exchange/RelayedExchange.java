@@ -250,10 +250,10 @@ public abstract class RelayedExchange {
         var result = again
                 ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
                 : authoriser.authorise(source, request.head(), credential);
-        if (result instanceof StageResult.Rejected<?>(var cause, var _, var _, var _, var _)
+        if (result instanceof StageResult.Rejected<?>(var cause, var _, var _, var rule, var _)
                 && cause == RejectionCause.BAD_REQUEST) {
-            // The stages have no other rule with this cause.
-            summary.detail = RequestRule.PARENT_SEGMENT.text;
+            // The stages name each other rule with this cause.
+            summary.detail = rule == null ? RequestRule.PARENT_SEGMENT.text : rule;
         }
         if (result instanceof StageResult.Passed<AuthenticatedExchange>(var passed) && isAmbiguousAt(passed)) {
             summary.detail = RequestRule.METHOD_OVERRIDE.text;

@@ -446,6 +446,11 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     }
 
     @Override
+    public int queryArguments() {
+        return PathRewrite.countArguments(bytes, pathEnd, queryEnd);
+    }
+
+    @Override
     public int lengthOfSegments(String prefix) {
         int end = UrlPathNormaliser.skipSegments(bytes, pathStart, pathEnd, prefix);
         return end < 0 ? -1 : end - pathStart;

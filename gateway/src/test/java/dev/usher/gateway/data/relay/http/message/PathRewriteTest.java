@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.cluster.ServiceQuery;
 import dev.usher.gateway.testkit.SeededRuns;
 import io.netty.buffer.Unpooled;
 import java.net.URLDecoder;
@@ -41,7 +42,7 @@ class PathRewriteTest {
             }
             passed[1]++;
             var out = Unpooled.buffer();
-            var rewrite = new PathRewrite(stripped, PREFIX, "42");
+            var rewrite = new PathRewrite(stripped, PREFIX, "42", ServiceQuery.NONE, "");
             head.rewrite = rewrite;
             head.writeTarget(out);
             var target = out.toString(StandardCharsets.ISO_8859_1);
@@ -72,7 +73,7 @@ class PathRewriteTest {
         for (var prefix : List.of("/loki", "/loki/")) {
             int stripped = head(path).lengthOfSegments(prefix);
 
-            assertThat(stripped < 0 ? null : new PathRewrite(stripped, null, "").apply(path))
+            assertThat(stripped < 0 ? null : new PathRewrite(stripped, null, "", ServiceQuery.NONE, "").apply(path))
                     .isEqualTo(rest);
         }
     }
@@ -117,7 +118,11 @@ class PathRewriteTest {
         var prefix = Objects.requireNonNull(PathPrefix.parse(written));
         var head = head(path);
         var rewrite = new PathRewrite(
-                Math.max(0, head.lengthOfSegments("/in")), prefix, prefix.attribute() == null ? "" : "42");
+                Math.max(0, head.lengthOfSegments("/in")),
+                prefix,
+                prefix.attribute() == null ? "" : "42",
+                ServiceQuery.NONE,
+                "");
         var out = Unpooled.buffer();
 
         head.rewrite = rewrite;
