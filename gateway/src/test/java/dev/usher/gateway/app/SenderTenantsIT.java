@@ -61,7 +61,8 @@ class SenderTenantsIT {
                 var device = new UdpPeer("127.0.0.7", 0)) {
             var otlp = "director_protocol: otlp_http, ";
             start(store.port(), "protocol: syslog, " + otlp + tls(), "protocol: udp, " + otlp + "token: not_required");
-            var table = Files.writeString(folder.resolve("t.csv"), "name,type,address,tenant\nsw,switch,127.0.0.7,shop");
+            var table =
+                    Files.writeString(folder.resolve("t.csv"), "name,type,address,tenant\nsw,switch,127.0.0.7,shop");
             usher("import devices -f " + table);
             var expected = new ArrayList<>(List.of("shop datagram"));
 
@@ -151,8 +152,8 @@ class SenderTenantsIT {
     private String tls() throws IOException {
         var own = authority.issue(folder, "gateway", "localhost");
         var ca = Files.writeString(folder.resolve("ca.crt"), authority.caPem());
-        return "tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s, client_attributes: {tenant: OU}}"
-                .formatted(own.certificate(), own.key(), ca);
+        return "tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s, %s}"
+                .formatted(own.certificate(), own.key(), ca, "client_attributes: {tenant: OU}");
     }
 
     private void start(int storePort, String first, String second) throws IOException {

@@ -151,8 +151,9 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
         form.click("Add Device");
         form.assertError("Cluster", "the name of a cluster");
         form.assertShows("only one of them");
-        form.fill("Cluster", "");
+        form.fill("Cluster", "", "Attributes", "tenant=net");
         form.confirm("Add Device");
+        assertThat(form.row("fw-1")).containsText("tenant=net");
         assertThat(form.row("fw-1")).containsText("Director target");
         form.assertAccessibleAndFitsAPhone();
 
@@ -163,6 +164,7 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
         form.assertShows("somebody has changed type to router");
         form.confirm("Save");
         assertThat(form.row("fw-1")).containsText(Pattern.compile("router[\\s–]*Nothing"));
+        assertThat(form.row("fw-1")).containsText("tenant=net");
 
         form.choose("Actions for fw-1", "Delete Device…");
         form.confirm("Delete fw-1");

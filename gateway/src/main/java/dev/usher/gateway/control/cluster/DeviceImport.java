@@ -96,7 +96,8 @@ public final class DeviceImport {
             DeviceRow.KEYS.keys().stream()
                     .map(Key::name)
                     .filter(item::containsKey)
-                    .forEach(key -> device.put(key, key.equals(ATTRIBUTES) ? readAttributes(item) : readText(item, key)));
+                    .forEach(key ->
+                            device.put(key, key.equals(ATTRIBUTES) ? readAttributes(item) : readText(item, key)));
             item.rejectUnknownKeys();
             return device;
         });

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the registered Devices to a snapshot: their attributes, their clusters for listeners that route by them, and
-/// their names for those that export OTLP. *Confined to one thread at a time.*
+/// Adds the registered Devices to a snapshot: their attributes, their clusters for listeners that route by them,
+/// and their names for those that export OTLP. *Confined to one thread at a time.*
 final class DeviceAssignments {
     private final Index<ClusterName> clusters = new Index<>(DeviceRow::cluster);
     private final Index<String> names = new Index<>(DeviceRow::name);

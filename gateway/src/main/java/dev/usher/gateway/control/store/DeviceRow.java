@@ -55,8 +55,8 @@ public record DeviceRow(
             Keys.value("cluster", NameSyntax.EXPECTED, ClusterName::new)
                     .removable()
                     .doc("The cluster that it is assigned to."),
-            TokenAttributes.KEY.doc("Up to 16 named texts, such as `tenant: net`, for traffic from its address that has no"
-                    + " token. A change replaces all of them."));
+            TokenAttributes.KEY.doc("Up to 16 named texts, such as `tenant: net`, for traffic from its address"
+                    + " that has no token. A change replaces all of them."));
 
     public DeviceRow {
         attributes = Map.copyOf(attributes);

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param route the index of the listener's route that matched
 /// @param tokenWaived whether that route lets it pass without a token
 /// @param fallbackFrom the route's first cluster if `cluster` and `service` are its fallback; else null
-/// @param senderAttributes the attributes from the sender's certificate and Device, which count unless it has a token
+/// @param senderAttributes the attributes from the sender's certificate and Device, which count unless it has a
+///     token
 public record RoutedExchange(
         IpAddress peer,
         ListenerPolicy listener,
@@ -50,8 +51,8 @@ public record RoutedExchange(
                 peer, listener, source, cluster, service, route, tokenWaived, fallbackFrom, attributes);
     }
 
-    /// Returns those of `attributes` that go into a request to this exchange's service. Messages can share a request
-    /// if these are equal.
+    /// Returns those of `attributes` that go into a request to this exchange's service. Messages can share a
+    /// request if these are equal.
     public Map<String, String> attributesInRequest(Map<String, String> attributes) {
         if (attributes.isEmpty()) {
             return attributes;
@@ -183,6 +184,7 @@ public record RoutedExchange(
     }
 
     public RoutedExchange toCopy(Cluster copy, ServiceName copyService) {
-        return new RoutedExchange(peer, listener, source, copy, copyService, route, tokenWaived, null, senderAttributes);
+        return new RoutedExchange(
+                peer, listener, source, copy, copyService, route, tokenWaived, null, senderAttributes);
     }
 }

@@ -24,16 +24,6 @@ public record SenderAttributes(
         return devices.isEmpty() ? Map.of() : devices.getOrDefault(source, Map.of());
     }
 
-    /// Returns the attributes in a certificate's `subject`, which has the form of RFC 2253.
-    public Map<String, String> ofCertificate(String subject) {
-        if (certificateFields.isEmpty()) {
-            return Map.of();
-        }
-        var found = new HashMap<String, String>();
-        certificateFields.forEach((name, field) -> found.compute(name, (_, _) -> field.valueIn(subject)));
-        return Map.copyOf(found);
-    }
-
     /// Returns the attributes of `preferred`, together with those of `others` that it lacks.
     public static Map<String, String> merge(Map<String, String> preferred, Map<String, String> others) {
         if (preferred.isEmpty() || others.isEmpty()) {

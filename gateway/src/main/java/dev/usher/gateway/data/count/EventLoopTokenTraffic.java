@@ -46,7 +46,8 @@ public final class EventLoopTokenTraffic {
     }
 
     /// Counts requests, bytes and sender for the exchange's token, and charges the bytes to the token's limit
-    /// and its tenant. For a JWT it only charges the bytes. Without a token, they only count for the sender's tenant.
+    /// and its tenant. For a JWT it only charges the bytes. Without a token, they only count for the sender's
+    /// tenant.
     ///
     /// @return whether the token is now above its limit of bytes
     public boolean count(AuthenticatedExchange exchange, int requests, long bytes, long nowNanos) {

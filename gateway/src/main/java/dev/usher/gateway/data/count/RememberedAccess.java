@@ -38,8 +38,8 @@ final class RememberedAccess {
     private volatile long lastNanos;
     private volatile float requestRate;
 
-    /// The listener's routes, the index of the route taken, the token and the attributes, as the latest snapshot that
-    /// admitted the sender had them.
+    /// The listener's routes, the index of the route taken, the token and the attributes, as the latest snapshot
+    /// that admitted the sender had them.
     private record Latest(
             List<RoutingRule> routes, int route, @Nullable Token token, Map<String, String> attributes) {}
 

@@ -117,8 +117,8 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         return meters.hecChannels.recordAt(HashKeys.of(request.hecChannel(), cluster), director.name());
     }
 
-    /// Returns the route and token of a request that was admitted, lacked an attribute, or came with a revoked token.
-    /// Returns null for any other request, which counts for no tenant.
+    /// Returns the route and token of a request that was admitted, lacked an attribute, or came with a revoked
+    /// token. Returns null for any other request, which counts for no tenant.
     private static @Nullable AuthenticatedExchange ofKnownSender(CountedRequest request) {
         boolean known = request.cause() == RejectionCause.TOKEN_ATTRIBUTE_MISSING
                 || request.cause() == RejectionCause.TOKEN_REVOKED && request.token() != null;

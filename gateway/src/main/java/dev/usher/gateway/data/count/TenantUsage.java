@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 /// Counts the requests and bytes of each tenant of each cluster, for Prometheus and the console. A tenant is the
 /// attribute `tenant` of a token, a client certificate or a Device, or else the token's name.
 ///
-/// Only an operator or an issuer names tenants, so a stranger can create no series. The first 1,000 tenants have series
-/// of their own, and the further tenants of a cluster share one. *Thread-safe:* the counters are atomic, and only a
-/// new tenant takes the monitor.
+/// Only an operator or an issuer names tenants, so a stranger can create no series. The first 1,000 tenants have
+/// series of their own, and the further tenants of a cluster share one. *Thread-safe:* the counters are atomic, and
+/// only a new tenant takes the monitor.
 @SuppressWarnings("EnumOrdinal") // It is never stored.
 public final class TenantUsage implements MetricSource {
     static final int TENANTS_MAX = 1000;

@@ -18,8 +18,8 @@ public interface DirectorSelector extends CountedRoute {
     /// Returns a selector that stays with the present service, even if this selector later gets another route.
     DirectorSelector copy();
 
-    /// Returns the attributes, such as the tenant, of the messages for which this selector picks. They are empty unless
-    /// the messages go by OTLP.
+    /// Returns the attributes, such as the tenant, of the messages for which this selector picks. They are empty
+    /// unless the messages go by OTLP.
     default Map<String, String> attributes() {
         return Map.of();
     }

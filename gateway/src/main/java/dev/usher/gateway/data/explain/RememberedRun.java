@@ -225,8 +225,8 @@ final class RememberedRun extends AccessStages {
         return false;
     }
 
-    /// Returns the attributes of the sender's Device. Its certificate is not kept, so an attribute from that has the
-    /// value that the sender had.
+    /// Returns the attributes of the sender's Device. Its certificate is not kept, so an attribute from that has
+    /// the value that the sender had.
     @Override
     public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
         var ofCertificate = new HashMap<>(sender.attributes());

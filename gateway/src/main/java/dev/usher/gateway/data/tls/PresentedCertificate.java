@@ -74,7 +74,8 @@ public final class PresentedCertificate {
             return others;
         }
         if (attributes == null || !attributes.fields.equals(fields) || !attributes.others.equals(others)) {
-            attributes = new Attributes(fields, others, SenderAttributes.merge(senders.ofCertificate(subject), others));
+            var own = CertificateAttributes.of(subject, fields);
+            attributes = new Attributes(fields, others, SenderAttributes.merge(own, others));
         }
         return attributes.all;
     }

@@ -85,7 +85,7 @@ class RecordEncoderTest {
     void recordsOfOtherPackagesKeepTheFieldsThatTheApiShows() {
         assertKeys(
                 new DeviceRow("a", "b", null, null, null, 1, 0),
-                "name type address director cluster revision created_at");
+                "name type address director cluster attributes revision created_at");
         assertKeys(
                 new Condition(Condition.State.DOWN, Condition.Severity.ERROR, null, null),
                 "state severity reason since");

@@ -70,7 +70,8 @@ class TokenTrafficIT {
     void aNewRequestWithARevokedTokenIsLoggedAsSuch() throws Exception {
         try (var gateway = gateway();
                 var client = RawClient.connect(gateway.port())) {
-            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), Map.of(ONE, new RevokedToken(new TokenName("one"), Map.of()))));
+            var revoked = new RevokedToken(new TokenName("one"), Map.of());
+            gateway.changeAccess(null, TokenDigestIndex.of(List.of(), Map.of(ONE, revoked)));
 
             client.send("GET / HTTP/1.1\r\nHost: usher\r\nAuthorization: Bearer token-one\r\n\r\n");
 

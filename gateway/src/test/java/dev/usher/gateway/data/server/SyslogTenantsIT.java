@@ -143,7 +143,8 @@ class SyslogTenantsIT {
     }
 
     private TestGateway start(String protocol) {
-        var headers = new HeaderSettings(Map.of("X-Scope-OrgID", new HeaderSource.Attribute("tenant")), List.of(), false);
+        var headers =
+                new HeaderSettings(Map.of("X-Scope-OrgID", new HeaderSource.Attribute("tenant")), List.of(), false);
         return TestGatewayOptions.with()
                 .director("a", store.port())
                 .service(new Cluster.Service(ServiceSettings.Protocol.AUTO, null, ServiceHeaders.of(headers)))

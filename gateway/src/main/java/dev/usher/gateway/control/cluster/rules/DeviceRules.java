@@ -61,8 +61,8 @@ public final class DeviceRules {
             checkAssignment(context, after, violations);
             warnIfTrafficStays(context, before, after, violations);
         }
-        boolean moves =
-                !Objects.equals(after.cluster(), before.cluster()) || !Objects.equals(after.address(), before.address());
+        boolean moves = !Objects.equals(after.cluster(), before.cluster())
+                || !Objects.equals(after.address(), before.address());
         if (moves || !after.attributes().equals(before.attributes())) {
             checkTenant(context, after, violations);
         }

@@ -7,7 +7,7 @@ import dev.usher.foundation.setting.Values;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The key `attributes` of an access token or a Device: named texts that a service can send to Directors as headers.
+/// The key `attributes` of an access token or a Device: named texts that a service can send to Directors.
 public final class TokenAttributes {
     private static final int COUNT_MAX = 16;
     public static final String VALUE_EXPECTED = "1 to 256 printable ASCII characters, on one line";
@@ -22,18 +22,13 @@ public final class TokenAttributes {
     private TokenAttributes() {}
 
     static <V> Key<Map<String, V>> key(Key<V> entry) {
-        return key("attributes", entry);
-    }
-
-    /// Returns a key with an `entry` for each attribute.
-    public static <V> Key<Map<String, V>> key(String name, Key<V> entry) {
         return Keys.map(
-                        name,
+                        "attributes",
                         NameSyntax::parse,
                         "not an attribute name (expected: " + NameSyntax.EXPECTED + ")",
                         entry)
                 .orElse(Map.of())
-                .check((attributes, values) -> checkCount(name, attributes, values))
+                .check(TokenAttributes::checkCount)
                 .removable();
     }
 
@@ -53,9 +48,9 @@ public final class TokenAttributes {
         return text;
     }
 
-    private static void checkCount(String key, Map<String, ?> attributes, Values values) {
+    private static void checkCount(Map<String, ?> attributes, Values values) {
         if (attributes.size() > COUNT_MAX) {
-            values.mistake(key, attributes.size() + " attributes (expected: at most " + COUNT_MAX + ")");
+            values.mistake("attributes", attributes.size() + " attributes (expected: at most " + COUNT_MAX + ")");
         }
     }
 }

@@ -6,11 +6,11 @@ import static dev.usher.foundation.setting.Keys.optionalSection;
 import static dev.usher.foundation.setting.Keys.value;
 import static dev.usher.gateway.core.config.listener.ListenerReload.NEW_CONNECTIONS;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
-import dev.usher.gateway.core.config.cluster.TokenAttributes;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,14 +54,17 @@ public record ListenerTlsSettings(
                     .in("revocationLists")
                     .check((_, values) -> checkAuthorities("crl_file", values))
                     .doc("Revocation lists in PEM or DER, signed by the authorities of `client_ca_file`."),
-            TokenAttributes.key(
+            Keys.map(
                             "client_attributes",
+                            NameSyntax::parse,
+                            "not an attribute name (expected: " + NameSyntax.EXPECTED + ")",
                             value("", CertificateField.EXPECTED, CertificateField::parse, CertificateField::name)
                                     .required())
+                    .orElse(Map.of())
                     .check(ListenerTlsSettings::checkClientAttributes)
                     .doc("Attributes that a sender without a token takes from the subject of its certificate, such as"
-                            + " `{tenant: OU}`. The fields are CN, OU, O, L, ST, C, DC and UID. A field that the subject"
-                            + " has twice gives no attribute."),
+                            + " `{tenant: OU}`. The fields are CN, OU, O, L, ST, C, DC and UID. A field that the"
+                            + " subject has twice gives no attribute."),
             list("certificates", CertificateFileSettings.KEYS_WITH_OCSP)
                     .required("at least one of {cert_file, key_file}")
                     .doc("The certificates of the listener. It presents the one for the server name that the client"

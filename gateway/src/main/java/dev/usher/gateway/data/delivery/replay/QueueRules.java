@@ -76,7 +76,8 @@ abstract sealed class QueueRules permits MainQueueRules, DeviceQueueRules, Share
     abstract boolean isMoveDue(IpAddress device, SyslogBacklog backlog, boolean full, boolean finishing);
 
     /// Whether `device` has held up the replay for too long, which is the usual reason to move its messages. The
-    /// replay waits for earlier messages of `device` in another queue, for the end of its refusals, or for its tenant.
+    /// replay waits for earlier messages of `device` in another queue, for the end of its refusals, or for its
+    /// tenant.
     final boolean holdsUpReplay(IpAddress device, SyslogBacklog backlog, boolean full, boolean finishing) {
         if (backlog.directors().lacksAttribute()) {
             return true;

@@ -98,8 +98,8 @@ public final class SpoolReader {
         return directors == null || !receipt.hasDirector(directors) && !readsPast(directors) ? origin : null;
     }
 
-    /// Whether messages without a Director are read all the same, because they only lack their tenant. They then move
-    /// to their Device's queue, and hold up no sender that has a tenant.
+    /// Whether messages without a Director are read all the same, because they only lack their tenant. They then
+    /// move to their Device's queue, and hold up no sender that has a tenant.
     private boolean readsPast(DirectorSelector directors) {
         return !isOfOneDevice && !queue.id.isAside() && directors.lacksAttribute();
     }

@@ -4,12 +4,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Stores the attributes with which messages for OTLP have arrived, such as their tenant, among the PROXY protocol TLVs
-/// of their [SpoolOrigin]. Older releases ignore the TLV. *Stateless.*
+/// Stores the attributes with which messages for OTLP have arrived, such as their tenant, among the PROXY protocol
+/// TLVs of their [SpoolOrigin]. Older releases ignore the TLV. *Stateless.*
 public final class SpooledAttributes {
 
-    /// The TLV's type, one of those that the PROXY protocol leaves to applications. Its value has a line `NAME=VALUE`
-    /// for each attribute, in ASCII.
+    /// The TLV's type, one of those that the PROXY protocol leaves to applications. Its value has a line
+    /// `NAME=VALUE` for each attribute, in ASCII.
     private static final char TYPE = 0xE2;
 
     private SpooledAttributes() {}

@@ -16,6 +16,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpooledAttributes;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.tls.CertificateAttributes;
 import dev.usher.gateway.data.upstream.RouteSelectors;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.util.Map;
@@ -117,7 +118,8 @@ public final class SpoolRouter {
         var attributes = SpooledAttributes.of(origin);
         if (!attributes.keySet().containsAll(senders.certificateFields().keySet())) {
             var subject = CertificateNames.of(origin).wholeSubject();
-            attributes = SenderAttributes.merge(attributes, senders.ofCertificate(subject));
+            attributes =
+                    SenderAttributes.merge(attributes, CertificateAttributes.of(subject, senders.certificateFields()));
         }
         return SenderAttributes.merge(attributes, senders.ofDevice(origin.source()));
     }

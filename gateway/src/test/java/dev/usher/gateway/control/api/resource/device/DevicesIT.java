@@ -48,6 +48,7 @@ class DevicesIT {
                         .putNull("address")
                         .putNull("director")
                         .put("cluster", "made")
+                        .put("attributes", JsonObject.of())
                         .put("revision", 1)
                         .put("created_at", device.getString("created_at")));
     }

@@ -1,12 +1,14 @@
-package dev.usher.gateway.core.config.listener;
+package dev.usher.gateway.data.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.listener.CertificateField;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CertificateFieldTest {
+class CertificateAttributesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -24,6 +26,8 @@ class CertificateFieldTest {
             not a subject          |
             """)
     void onlyASingleValidValueIsAnAttribute(String subject, @Nullable String value) {
-        assertThat(CertificateField.OU.valueIn(subject)).isEqualTo(value);
+        var attributes = CertificateAttributes.of(subject, Map.of("tenant", CertificateField.OU));
+
+        assertThat(attributes.get("tenant")).isEqualTo(value);
     }
 }
