@@ -32,7 +32,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the data plane: the parts that relay traffic, check Directors and drain them. It binds no listener.
+/// Builds the data plane: the parts that relay and sample traffic, check Directors and drain them. It binds no
+/// listener.
 final class DataPlaneBuilder {
 
     private final StartupContext context;

@@ -65,7 +65,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A data plane without control plane, on its own event loops, in front of [StubDirector]s whose health the
+/// A data plane without a control plane, on its own event loops, in front of [StubDirector]s whose health the
 /// test sets.
 ///
 /// [#close] asserts that nothing is left: no exchange, no connection in either direction, no in-flight
