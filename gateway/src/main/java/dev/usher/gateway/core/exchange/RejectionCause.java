@@ -35,7 +35,7 @@ public enum RejectionCause {
     /// A request's body, a message or a datagram exceeds its size limit.
     BODY_TOO_LARGE,
     /// The listener has reached its limit of connections or UDP sessions, or the limit of open files allows no
-    /// more.
+    /// more. Or the listener is nearly full, and the sender's cluster and tenant hold more places than are free.
     CONNECTION_LIMIT,
     /// The source address has reached its limit of connections or UDP sessions.
     SOURCE_LIMIT,

@@ -192,4 +192,9 @@ public record Cluster(
         }
         return null;
     }
+
+    /// Whether the cluster's tokens can belong to more than one tenant, which those of an issuer always can.
+    public boolean mayHaveSeveralTenants() {
+        return !issuers.isEmpty() || tokens.hasSeveralTenants();
+    }
 }

@@ -23,6 +23,7 @@ public final class TokenDigestIndex {
     private final @Nullable TokenDigestIndex revokedIndex;
     private final @Nullable Token[] slots;
     private final long[] digests;
+    private final boolean hasSeveralTenants;
 
     private TokenDigestIndex(List<Token> tokens, Map<TokenDigest, TokenName> revoked) {
         int size = Math.max(2, Integer.highestOneBit(Math.max(1, tokens.size())) << 2);
@@ -35,6 +36,8 @@ public final class TokenDigestIndex {
                         .toList());
         this.slots = new @Nullable Token[size];
         this.digests = new long[size * LONGS_PER_DIGEST];
+        this.hasSeveralTenants = tokens.stream()
+                .anyMatch(token -> !token.tenant().equals(tokens.getFirst().tenant()));
         tokens.forEach(this::put);
     }
 
@@ -79,6 +82,10 @@ public final class TokenDigestIndex {
     /// Returns an index of the revoked tokens. All of them count as expired, so none can ever be accepted.
     public TokenDigestIndex revoked() {
         return revokedIndex == null ? EMPTY : revokedIndex;
+    }
+
+    boolean hasSeveralTenants() {
+        return hasSeveralTenants;
     }
 
     public boolean hasSameTokensAs(TokenDigestIndex other) {

@@ -121,8 +121,8 @@ public record Trouble(
     ///     It is set only for answers that say there is no room, and for unanswered requests of a single
     ///     tenant.
     /// @param missingService a service that the cluster lacked when the trouble last occurred; else null
-    /// @param soleTenant the only affected tenant; null if the trouble met several tenants, senders without a
-    ///     token, or no Director
+    /// @param soleTenant the only affected tenant; null if the trouble met several tenants or senders without a
+    ///     token, or arose neither at a Director nor at the bulkhead
     public record Occurrences(
             long all,
             long known,
@@ -231,6 +231,12 @@ public record Trouble(
     /// Whether a Director broke off a request, or did not answer it in time.
     public boolean isUnanswered() {
         return code.equals(RejectionCause.DIRECTOR_RESET.code()) || code.equals(RejectionCause.DIRECTOR_TIMEOUT.code());
+    }
+
+    /// Whether a listener's bulkhead has refused a request or connection. The listener's plain limit refuses them
+    /// before they have a cluster.
+    public boolean isRefusalByBulkhead() {
+        return code.equals(RejectionCause.CONNECTION_LIMIT.code()) && cluster != null && unit != TrafficUnit.MESSAGES;
     }
 
     /// Whether the traffic was delivered whole, so that the trouble is neither a loss nor a refusal.

@@ -142,6 +142,13 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                     "Directors of %s {refuse|refused} some messages (" + answer + ")",
                     "Read them with usher spool export --aside.");
         }
+        if (trouble.isRefusalByBulkhead()) {
+            return new TroubleWords(
+                    Nature.UNAVAILABLE,
+                    "traffic that waits for %c {holds|held} too many places of %l",
+                    "Check whether its Directors are down, hang or are overloaded. If such waits are normal, as with"
+                            + " long polls, raise limits.connections and ulimit -n.");
+        }
         if (code.startsWith(Trouble.OVERDUE)) {
             return new TroubleWords(
                     Nature.TEMPORARY,

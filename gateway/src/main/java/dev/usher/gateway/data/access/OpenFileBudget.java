@@ -150,6 +150,15 @@ public final class OpenFileBudget {
         return used() >= capacity() - capacity() / 10;
     }
 
+    /// Returns for how many connections of `listener` there are files after `further` ones are admitted, or
+    /// `Long.MAX_VALUE` if the last tenth of the files is then still untouched.
+    long freeInLastTenth(ListenerContext listener, int further) {
+        int files = Math.max(1, filesOf(listener));
+        long capacity = capacity();
+        long free = capacity - used() - (long) further * files;
+        return free < capacity / 10 ? Math.max(0, free / files) : Long.MAX_VALUE;
+    }
+
     /// Reserves `files` for a copy or a replay, but only if at most half of the budget is in use afterwards.
     /// Returns whether it did.
     public boolean tryTakeFromFirstHalf(int files) {

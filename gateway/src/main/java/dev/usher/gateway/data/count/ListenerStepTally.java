@@ -86,6 +86,9 @@ public final class ListenerStepTally {
         (trouble.lost() ? pair.lost : pair.refused).add(1, bytes);
         var occurrences = of(trouble);
         occurrences.add(1, known || token != null ? 1 : 0, source);
+        if (trouble.isRefusalByBulkhead()) {
+            occurrences.tenants.add(token);
+        }
         // An Agent's address cannot be forged, and its incident needs it however little it sends.
         if (isWorthCounting(source, 1, bytes) || (known && trouble.unit() == TrafficUnit.REQUESTS)) {
             add(addresses.of(source), 1, bytes, trouble);

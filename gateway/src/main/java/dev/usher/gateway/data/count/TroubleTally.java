@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds up the occurrences of one [Trouble] in a step. *Not thread-safe.*
 final class TroubleTally {
-    /// The tenants whose requests failed at a Director.
+    /// The tenants whose requests failed at a Director, or were refused by the bulkhead.
     final SeenTenants tenants = new SeenTenants();
 
     private final SenderTally senders = new SenderTally();

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers whether one endpoint has accepted requests in the last ten seconds, and whether it has refused more than
-/// a stray few. A collector that does both is full. It also remembers that the endpoint was found to hang.
+/// a stray few. A collector that does both is full.
 ///
 /// *Thread-safe,* but of two answers at one moment one may be left out. While an endpoint accepts everything, its
 /// answers cost four writes a second.
@@ -20,10 +20,6 @@ public final class RecentRefusals {
     /// For how long [#hasNoRoom] holds after a refusal for lack of room. It is the interval at which a Collector's
     /// memory limiter usually decides.
     private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
-
-    /// For how long [#hangs] holds without an acceptance. It is long enough for the next requests to show the hang
-    /// again, and it ends because a listener that stays nearly full sends the endpoint nothing to accept.
-    private static final long HUNG_NANOS = 2 * MEMORY_NANOS;
 
     /// What a refusal adds to the score, from which each acceptance takes 1. So the score rises only if more than
     /// about 3 % of the requests are refused.
@@ -42,7 +38,6 @@ public final class RecentRefusals {
     private volatile boolean acceptedAfterRefusing;
     private volatile boolean lastFaultLostData;
     private volatile @Nullable Long noRoomNanos;
-    private volatile @Nullable Long hungNanos;
 
     /// Records a complete answer as an acceptance or a refusal. An answer that finds fault with the request or
     /// reports an internal error is ignored, as it says nothing about overload.
@@ -70,7 +65,6 @@ public final class RecentRefusals {
         if (!hasAccepted || nowNanos - acceptedNanos >= ACCEPTANCE_STEP_NANOS) {
             acceptedNanos = nowNanos;
             hasAccepted = true;
-            hungNanos = null;
         }
     }
 
@@ -101,17 +95,6 @@ public final class RecentRefusals {
     public boolean hasNoRoom(long nowNanos) {
         var last = noRoomNanos;
         return last != null && nowNanos - last < FRESH_NANOS;
-    }
-
-    /// Records that the endpoint has left a request unanswered for long, and has accepted no other meanwhile.
-    public void markHung(long nowNanos) {
-        hungNanos = nowNanos;
-    }
-
-    /// Whether [#markHung] was called in the last 20 seconds, and the endpoint has accepted no request since.
-    public boolean hangs(long nowNanos) {
-        var last = hungNanos;
-        return last != null && nowNanos - last < HUNG_NANOS;
     }
 
     /// Whether the endpoint has accepted a request in the last ten seconds.

@@ -27,13 +27,13 @@ import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.Authoriser;
+import dev.usher.gateway.data.access.Bulkhead;
 import dev.usher.gateway.data.access.ConnectionAdmission;
 import dev.usher.gateway.data.director.ClusterRotationReader;
 import dev.usher.gateway.data.director.DirectorChoice;
 import dev.usher.gateway.data.director.DirectorPicker;
 import dev.usher.gateway.data.director.DirectorQuery;
 import dev.usher.gateway.data.director.DirectorQuery.Traffic;
-import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.observability.DecisionRecord;
@@ -93,7 +93,7 @@ final class HypotheticalRun {
         RoutableRequest request =
                 isHttp ? parseRequest() : new ServerName(asked.host().toLowerCase(Locale.ROOT));
         var cause = connect(admission);
-        cause = cause == null ? authorise(request) : cause;
+        cause = cause == null ? authorise(request, new Bulkhead(listener, admission.budget())) : cause;
         cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
         var kind = Explanation.Kind.HYPOTHETICAL;
         var built = new ExplanationBuilder(kind, record(cause, request), state.clusters.currentSnapshot()).build();
@@ -150,7 +150,7 @@ final class HypotheticalRun {
         return limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);
     }
 
-    private @Nullable RejectionCause authorise(RoutableRequest request) {
+    private @Nullable RejectionCause authorise(RoutableRequest request, Bulkhead bulkhead) {
         requestRead = isHttp;
         var authoriser = new Authoriser(listener, state, null);
         var token = choosingToken();
@@ -178,8 +178,9 @@ final class HypotheticalRun {
             case StageResult.Passed(var passed) -> {
                 routed = passed.routed();
                 authenticated = passed;
-                if (listener.limiter.isFullFor(passed.routed().accessCluster().name(), false)) {
-                    yield refuse(RejectionCause.CONNECTION_LIMIT, ConnectionLimiter.FULL_FOR_CLUSTER);
+                var noPlace = bulkhead.refusal(passed.routed(), passed.token(), false);
+                if (noPlace != null) {
+                    yield refuse(RejectionCause.CONNECTION_LIMIT, noPlace);
                 }
                 var limit = authoriser.checkRate(passed, ticker.nanos());
                 yield limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);

@@ -2,8 +2,9 @@ package dev.usher.gateway.data.listener;
 
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -12,23 +13,18 @@ import org.jspecify.annotations.Nullable;
 /// Counts a listener's connections, in total and for each source address, against its limits. Requests that share a
 /// connection at the same time count like connections, as they cost as much.
 ///
-/// A closed connection keeps its place while its messages wait for a Director. If several clusters share the listener,
-/// such places count only against new connections of the clusters that hold them, so that a cluster which is down
-/// locks out no other. *Thread-safe.*
+/// Each of them takes one *place*. A closed connection keeps its place while its messages wait for a Director. The
+/// places of traffic that waits are also counted for their [Holder], by which the bulkhead decides. *Thread-safe.*
 public final class ConnectionLimiter {
-    /// The explanation of a refusal by [#isFullFor], for the access log and `usher explain`.
-    public static final String FULL_FOR_CLUSTER =
-            "closed connections whose messages wait for this cluster fill limits.connections";
-
     private volatile ListenerLimits limits;
     private final Predicate<IpAddress> isProxy;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<IpAddress, Integer> bySource = new ConcurrentHashMap<>();
 
-    /// The closed connections that [#addClosed] has counted, in all and by cluster. They are not part of `total`.
-    private final AtomicInteger closed = new AtomicInteger();
+    /// The places that [#hold] has counted, in all and by holder. They are part of `total`, which limits the map.
+    private final AtomicInteger held = new AtomicInteger();
 
-    private final ConcurrentHashMap<ClusterName, Integer> closedByCluster = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Holder, Integer> byHolder = new ConcurrentHashMap<>();
 
     /// Creates a limiter without any counted connections.
     ///
@@ -57,8 +53,11 @@ public final class ConnectionLimiter {
 
     /// Returns the limit that one more connection from `source` would exceed, or null if it would fit. Counts
     /// nothing.
+    ///
+    /// Held places raise the listener's limit by up to a tenth, because a burst can fill the listener before its
+    /// places count as held. The bulkhead gives no place above the limit to a holder that holds any.
     public @Nullable RejectionCause reachedLimit(IpAddress source) {
-        if (total.get() >= limits.connections()) {
+        if (total.get() - Math.min(held.get(), tenth()) >= limits.connections()) {
             return RejectionCause.CONNECTION_LIMIT;
         }
         return isFull(source) ? RejectionCause.SOURCE_LIMIT : null;
@@ -75,35 +74,38 @@ public final class ConnectionLimiter {
         removeFromSource(source, count);
     }
 
-    /// Counts a closed connection whose messages wait for `cluster`, on a listener that several clusters share.
-    public void addClosed(IpAddress source, ClusterName cluster) {
-        closed.incrementAndGet();
-        closedByCluster.merge(cluster, 1, Integer::sum);
-        bySource.merge(source, 1, Integer::sum);
+    /// Counts the place of an exchange that waits as held by its holder, and returns the action that ends this.
+    /// Counts nothing and returns null if the listener can have no other holder.
+    public @Nullable Runnable hold(RoutedExchange routed, @Nullable Token token) {
+        if (!Holder.hasNeighbours(routed, token)) {
+            return null;
+        }
+        var holder = Holder.of(routed, token);
+        byHolder.merge(holder, 1, Integer::sum);
+        held.incrementAndGet();
+        return () -> {
+            held.decrementAndGet();
+            byHolder.computeIfPresent(holder, (_, before) -> before == 1 ? null : before - 1);
+        };
     }
 
-    public void removeClosed(IpAddress source, ClusterName cluster) {
-        closed.decrementAndGet();
-        closedByCluster.computeIfPresent(cluster, (_, before) -> before == 1 ? null : before - 1);
-        removeFromSource(source, 1);
+    public boolean hasHeldPlaces() {
+        return held.get() > 0;
     }
 
-    /// Whether open and closed connections together exceed the limit, so that [#isFullFor] can be true for a
-    /// connection that is already counted.
-    public boolean mayBeFullForACluster() {
-        int waiting = closed.get();
-        return waiting > 0 && waiting > limits.connections() - total.get();
+    public int heldBy(Holder holder) {
+        return byHolder.getOrDefault(holder, 0);
     }
 
-    /// Whether a new connection must be refused, now that its `cluster` is known. That is so if open and closed
-    /// connections together exceed the limit, and the cluster has more than its share of the closed ones. The
-    /// places that the open connections leave are divided equally among the clusters that have closed connections.
-    ///
-    /// @param counted whether the new connection is already counted as open
-    public boolean isFullFor(ClusterName cluster, boolean counted) {
-        int left = limits.connections() - total.get() - (counted ? 0 : 1);
-        var own = closed.get() > left ? closedByCluster.get(cluster) : null;
-        return own != null && (long) own * closedByCluster.size() > left;
+    /// Returns how many places are free after `further` ones are taken, or `Long.MAX_VALUE` if the last tenth of the
+    /// places is then still untouched.
+    public long freeInLastTenth(int further) {
+        int free = limits.connections() - total.get() - further;
+        return free < tenth() ? Math.max(0, free) : Long.MAX_VALUE;
+    }
+
+    private int tenth() {
+        return Math.ceilDiv(limits.connections(), 10);
     }
 
     /// Counts a connection, which was already added for a proxy, also for the client address that the proxy
@@ -124,7 +126,7 @@ public final class ConnectionLimiter {
 
     /// Whether the listener's number of connections is within a tenth of its limit.
     public boolean isNearlyFull() {
-        return total.get() + closed.get() >= limits.connections() - limits.connections() / 10;
+        return total.get() >= limits.connections() - limits.connections() / 10;
     }
 
     /// Whether the listener's number of connections, or the number from `source`, is within a tenth of its

@@ -46,6 +46,7 @@ public record DecisionRecord(
         }
         return switch (cause) {
             case RATE_LIMITED, OVER_FAIR_SHARE -> Stage.RATE_LIMIT;
+            case CONNECTION_LIMIT -> isHttp() ? Stage.RATE_LIMIT : Stage.CONNECTION;
             case NO_HEALTHY_DIRECTOR, NOT_READY, CLUSTER_DISABLED -> Stage.DIRECTOR;
             default -> Stage.RELAY;
         };

@@ -6,7 +6,6 @@ import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
-import dev.usher.gateway.data.relay.http.exchange.UnansweredRequests;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.http.exportsplit.HeldExport;
 import dev.usher.gateway.data.relay.http.exportsplit.SplitQueue;
@@ -37,10 +36,6 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     private @Nullable DirectorSessions sessions;
 
     private boolean carriesMessages;
-
-    /// Whether a hung Director was passed over. If the request is then rejected, the client's connection is closed,
-    /// because the listener needs the room.
-    private boolean hasPassedOverHung;
 
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
@@ -95,10 +90,6 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             return;
         }
         var endpoint = service.endpoints().endpoint(index);
-        if (UnansweredRequests.mustAvoid(exchange, endpoint)) {
-            passOverHung(index, endpoint.director());
-            return;
-        }
         if (exchange.triedDirectors().any()) {
             exchange.summary().countRetry();
         }
@@ -107,15 +98,6 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         exchange.summary().recordLatencyIn(service.poolsOf(index).latency);
         slot = carriesMessages ? InFlightSlot.acquireCarrier(endpoint) : InFlightSlot.acquire(endpoint);
         poolOf(service, index, http2, unusual).connect(timeouts.connect(), this);
-    }
-
-    /// Treats a hung Director as if it had timed out, without sending it the request, and tries the next one.
-    private void passOverHung(int index, DirectorRuntimeState director) {
-        failure = RejectionCause.DIRECTOR_TIMEOUT;
-        exchange.triedDirectors().add(index);
-        exchange.summary().connectFailed(director, "not sent, as the Director hangs and the listener is nearly full");
-        hasPassedOverHung = true;
-        tryNextDirector();
     }
 
     private UpstreamConnectionPool poolOf(ServicePools service, int index, boolean http2, boolean unusual) {
@@ -204,9 +186,6 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         if (cause.directorFailed() && hasTriedAll() && exchange.tryFallBack()) {
             tryNextDirector();
             return;
-        }
-        if (hasPassedOverHung) {
-            exchange.client().closeAfterExchange();
         }
         exchange.reject(cause);
     }

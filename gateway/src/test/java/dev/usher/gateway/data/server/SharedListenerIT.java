@@ -164,7 +164,7 @@ class SharedListenerIT {
 
     @Test
     void closedConnectionsThatWaitForAClusterLockOutOnlyItsOwnDevices() throws IOException {
-        try (var gateway = start(TCP + ", spool: off, limits: {connections: 2}", "", down())) {
+        try (var gateway = start(TCP + ", spool: off, limits: {connections: 3}", "", down())) {
             for (int count = 1; count <= 2; count++) {
                 sendAndAwaitClose(gateway, BRANCH_SENDER, count);
             }
@@ -177,6 +177,7 @@ class SharedListenerIT {
                 return "connection_limit".equals(each.subject().code());
             });
             assertThat(finding.subject().clusters()).containsExactly(BRANCH);
+            assertThat(finding.words().cause()).contains("the cluster branch", "too many places of agents");
             assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(3);
             assertThat(explainedCause(gateway, BRANCH_SENDER)).isEqualTo(RejectionCause.CONNECTION_LIMIT);
             assertThat(explainedCause(gateway, MAIN_SENDER)).isNull();
@@ -189,13 +190,17 @@ class SharedListenerIT {
     }
 
     /// A Device whose handshake has succeeded would write its message, and take it for delivered.
-    @Test
-    void aDeviceThatIsRefusedForThoseConnectionsFailsItsHandshake() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeviceThatIsRefusedForThoseConnectionsFailsItsHandshake(boolean sendsToken) throws IOException {
         var authority = new TestCertificates();
-        var listener = TCP + ", spool: off, limits: {connections: 1}, " + authority.listenerTls(folder);
-        try (var gateway = start(listener, "", down())) {
+        var listener = TCP + ", spool: off, limits: {connections: 1}, " + authority.listenerTls(folder)
+                + (sendsToken ? ", token: first_line" : "");
+        var access = ", access: {tokens: {list: [{name: a, digest: '%s', expires: unlimited}]}}"
+                .formatted(TestGatewayOptions.digest("key"));
+        try (var gateway = start(listener, "", down() + (sendsToken ? access : ""))) {
             try (var device = withTls(gateway, authority, BRANCH_SENDER)) {
-                Sockets.write(device, "<13>text\n");
+                Sockets.write(device, (sendsToken ? "Bearer key\n" : "") + "<13>text\n");
                 device.shutdownOutput();
                 awaitClose(gateway, 1);
             }

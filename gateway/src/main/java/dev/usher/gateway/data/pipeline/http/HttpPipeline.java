@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.access.Authoriser;
+import dev.usher.gateway.data.access.Bulkhead;
 import dev.usher.gateway.data.access.ClientHandshake;
 import dev.usher.gateway.data.access.ConnectionAdmission;
 import dev.usher.gateway.data.access.ProxyHeaderHandler;
@@ -66,9 +67,10 @@ public final class HttpPipeline {
             terminateTls(connection, channel, state);
             // 4. Each request passes route, the cluster's allow-list and token.
             var authoriser = new Authoriser(listener, state, connection);
-            // 5. Within its rate limits and its fair share it goes to a Director, and to another one if that fails.
+            // 5. Within the bulkhead, its rate limits and its fair share it goes to a Director, or else to another.
             var sessions = new DirectorSessions(() -> state.tasks.execute(() -> askToReconnect(channel)));
             var dispatcher = new Dispatcher(
+                    new Bulkhead(listener, admission.budget()),
                     authoriser,
                     state,
                     settings.timeouts(),
@@ -146,6 +148,7 @@ public final class HttpPipeline {
     }
 
     private record Dispatcher(
+            Bulkhead bulkhead,
             Authoriser authoriser,
             EventLoopState state,
             ListenerTimeouts timeouts,
@@ -157,6 +160,13 @@ public final class HttpPipeline {
         @Override
         public void connectUpstream(HttpExchange exchange) {
             if (!exchange.triedDirectors().any()) {
+                var admitted = exchange.authenticated();
+                var noPlace = bulkhead.refusal(admitted.routed(), admitted.token(), true);
+                if (noPlace != null) {
+                    exchange.client().closeAfterExchange();
+                    exchange.reject(RejectionCause.CONNECTION_LIMIT, noPlace);
+                    return;
+                }
                 var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.clock.nanos());
                 if (limit != null) {
                     exchange.summary().setDetail(limit);

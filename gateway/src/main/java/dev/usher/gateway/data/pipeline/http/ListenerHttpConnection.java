@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline.http;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.access.OpenFileBudget;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
@@ -115,9 +116,8 @@ final class ListenerHttpConnection implements AcceptedConnection {
     }
 
     @Override
-    public boolean isListenerShared() {
-        var policy = listener.policy();
-        return policy != null && policy.hasSeveralClusters();
+    public @Nullable Runnable holdPlace(AuthenticatedExchange request) {
+        return listener.limiter.hold(request.routed(), request.token());
     }
 
     @Override

@@ -13,10 +13,10 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.Authoriser;
+import dev.usher.gateway.data.access.Bulkhead;
 import dev.usher.gateway.data.access.ClientHandshake;
 import dev.usher.gateway.data.access.ConnectionAdmission;
 import dev.usher.gateway.data.listener.AdmittedConnection;
-import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.OpeningConnections;
@@ -246,13 +246,11 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
         }
     }
 
-    /// Rejects the connection if the closed connections of its cluster leave no place for it.
-    private void checkPlace(@Nullable RoutedExchange routed, @Nullable Token token) {
-        var limiter = admitted.listener().limiter;
-        if (routed != null && limiter.isFullFor(routed.accessCluster().name(), true)) {
-            reject(
-                    new StageResult.Rejected<>(RejectionCause.CONNECTION_LIMIT, routed, token),
-                    ConnectionLimiter.FULL_FOR_CLUSTER);
+    /// Rejects the connection if the listener's [Bulkhead] has no place for it.
+    private void checkPlace(RoutedExchange routed, @Nullable Token token) {
+        var noPlace = new Bulkhead(admitted.listener(), exchanges.openFiles).refusal(routed, token, true);
+        if (noPlace != null) {
+            reject(new StageResult.Rejected<>(RejectionCause.CONNECTION_LIMIT, routed, token), noPlace);
         }
     }
 
@@ -376,11 +374,17 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
             serverName = name == null ? ServerName.NONE : new ServerName(name);
             if (certificates == null && !done) {
                 route();
-            } else if (!done && admitted.listener().limiter.mayBeFullForACluster()) {
+            } else if (!done && admitted.listener().limiter.hasHeldPlaces()) {
                 // After the handshake, the client would write its messages before it learns of the refusal.
                 switch (authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE)) {
                     case StageResult.Passed(var authenticated) -> checkPlace(authenticated.routed(), null);
-                    case StageResult.Rejected<AuthenticatedExchange> rejected -> checkPlace(rejected.routed(), null);
+                    case StageResult.Rejected<AuthenticatedExchange> rejected -> {
+                        // The token is still to come, so the holder is known only if the cluster has one tenant.
+                        var routed = rejected.routed();
+                        if (routed != null && !routed.accessCluster().mayHaveSeveralTenants()) {
+                            checkPlace(routed, null);
+                        }
+                    }
                 }
             }
         }

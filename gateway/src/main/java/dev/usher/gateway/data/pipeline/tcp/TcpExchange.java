@@ -9,7 +9,6 @@ import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
-import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
@@ -76,8 +75,8 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private boolean outlivesConnection;
     private @Nullable String refusalDetail;
 
-    /// The cluster for which the closed connection keeps a place at a shared listener; null if it has kept none.
-    private @Nullable ClusterName awaitedCluster;
+    /// Ends the counting of the closed connection's place as held; null if it was not counted so.
+    private @Nullable Runnable releasePlace;
 
     /// Why a new configuration has refused this connection; null if none has. The refusal may name another
     /// cluster than the one that the connection had.
@@ -141,13 +140,8 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private void onConnectionClosed() {
         if (!ended && !delivered) {
             outlivesConnection = true;
-            var routed = authenticated.routed();
-            if (routed.listener().hasSeveralClusters()) {
-                awaitedCluster = routed.accessCluster().name();
-                listener.limiter.addClosed(source(), awaitedCluster);
-            } else {
-                listener.limiter.add(source());
-            }
+            listener.limiter.add(source());
+            releasePlace = listener.limiter.hold(authenticated.routed(), token());
         }
     }
 
@@ -459,9 +453,10 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             return;
         }
         delivered = true;
-        if (awaitedCluster != null) {
-            listener.limiter.removeClosed(source(), awaitedCluster);
-        } else if (outlivesConnection) {
+        if (releasePlace != null) {
+            releasePlace.run();
+        }
+        if (outlivesConnection) {
             listener.limiter.remove(source(), 1);
         }
         if (listener.spool != null) {

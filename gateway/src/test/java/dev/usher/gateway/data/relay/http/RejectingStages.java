@@ -67,8 +67,8 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
-    public boolean isListenerShared() {
-        return false;
+    public @Nullable Runnable holdPlace(AuthenticatedExchange request) {
+        return null;
     }
 
     @Override

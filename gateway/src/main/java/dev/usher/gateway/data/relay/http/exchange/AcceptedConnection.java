@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
@@ -45,8 +46,11 @@ public interface AcceptedConnection {
     /// Whether the listener's connections, or the open files of all listeners, are within a tenth of their limit.
     boolean isListenerNearlyFull();
 
-    /// Whether the listener's routes lead to more than one cluster. Fallbacks and copies do not count.
-    boolean isListenerShared();
+    /// Counts the place of a request that waits for its Director as held by the request's cluster and tenant.
+    ///
+    /// @return the action that ends this; null if nothing was counted, because the listener has no other holder
+    @Nullable
+    Runnable holdPlace(AuthenticatedExchange request);
 
     /// Counts a request that outlasts its connection against the listener's limits for connections, even if
     /// they are reached.

@@ -284,6 +284,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     private void onResponseStart(int status) {
+        setHoldsPlace(false);
         postponeCut();
         summary.onResponseStart(status, now(), request);
     }
@@ -494,10 +495,14 @@ public final class HttpExchange extends RelayedExchange {
         return reportIfClientWaitedInVain() && state == State.RESPONDING;
     }
 
-    /// Returns how long the Director has neither taken more of the request nor begun its response. Returns 0 if
-    /// the exchange waits for something else.
+    /// Returns how long the request has waited for a connection, or how long its Director has neither taken more of
+    /// it nor begun its response. Returns 0 if the exchange waits for something else.
     long unansweredNanos(long nowNanos) {
-        return state == State.AWAITING_RESPONSE ? wait.waitedNanos(request, nowNanos) : 0;
+        return switch (state) {
+            case CONNECTING -> nowNanos - summary.authorisedNanos;
+            case AWAITING_RESPONSE -> wait.waitedNanos(request, nowNanos);
+            case AUTHORISING, RESPONDING, ENDED -> 0;
+        };
     }
 
     private void updateWait(DirectorStream stream, long nowNanos) {

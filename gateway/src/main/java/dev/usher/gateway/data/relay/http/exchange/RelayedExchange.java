@@ -45,6 +45,9 @@ public abstract class RelayedExchange {
     /// Whether reading from the client is paused because its token is above its limit of bytes.
     private boolean throttled;
 
+    /// Ends the counting of the exchange's place as held; null while it is not counted so.
+    private @Nullable Runnable releasePlace;
+
     RelayedExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
         this.client = client;
         this.context = context;
@@ -495,8 +498,19 @@ public abstract class RelayedExchange {
         summary.detail = reason;
     }
 
+    /// Begins or ends counting the exchange's place at the listener as held by its cluster and tenant.
+    void setHoldsPlace(boolean holds) {
+        if (holds && releasePlace == null) {
+            releasePlace = stages().connection().holdPlace(authenticated());
+        } else if (!holds && releasePlace != null) {
+            releasePlace.run();
+            releasePlace = null;
+        }
+    }
+
     /// Logs the exchange and releases its Director.
     protected void recordEnd(boolean directorFailed, boolean reusable) {
+        setHoldsPlace(false);
         detach(reusable);
         summary.bytesIn = bytesFromClient();
         summary.failedHealthCheck =

@@ -1,56 +1,41 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
 /// Keeps the requests that Directors leave unanswered from filling a listener, where they would lock out every other
-/// sender. Nothing here applies unless the listener is nearly full. *Stateless.*
-///
-/// A Director *hangs* if it has left a request unanswered for ten seconds, and has accepted no other in that time. A
-/// Director that only holds long polls looks the same, so a sender that still waits gives way only to other clusters.
+/// sender. It works in the periodic check of timeouts, so that a prompt request costs nothing. *Stateless.*
 public final class UnansweredRequests {
-    /// The least time that a request waits for its Director before it may be ended to make room. It is the default
+    /// The wait for an answer from which a request counts as a held place in the listener's bulkhead.
+    private static final long HELD_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// The least time that an upload waits for its Director before it may be ended to make room. It is the default
     /// timeout of OTLP exporters.
     private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private UnansweredRequests() {}
 
-    /// Ends `exchange` with `director_timeout` if it has long waited for its Director, and the listener needs the
-    /// room. That happens if the Director hangs, or if it has the whole request of a client that has left. Call it
-    /// with each check of timeouts.
+    /// Counts `exchange` as a held place while it has waited a second for its Director. Ends it with
+    /// `director_timeout` only if its client has left, its Director has had all of it for long, and the listener is
+    /// nearly full. Call it with each check of timeouts.
     ///
     /// @param clientLeft whether the client has closed its side of the connection
-    public static void giveWayIfNeeded(RelayedExchange exchange, boolean clientLeft, long nowNanos) {
-        var connection = exchange.stages().connection();
-        if (!(exchange instanceof HttpExchange request)
-                || request.unansweredNanos(nowNanos) < PATIENCE_NANOS
-                || !connection.isListenerNearlyFull()) {
+    public static void check(RelayedExchange exchange, boolean clientLeft, long nowNanos) {
+        if (!(exchange instanceof HttpExchange request)) {
             return;
         }
-        var refusals = request.slot == null ? null : request.slot.endpoint().refusals;
-        if (refusals != null && !refusals.accepts(nowNanos) && connection.isListenerShared()) {
-            refusals.markHung(nowNanos);
-        } else if (!clientLeft || !isFullySent(request)) {
-            return;
+        long waited = request.unansweredNanos(nowNanos);
+        request.setHoldsPlace(waited >= HELD_NANOS);
+        if (clientLeft
+                && waited >= PATIENCE_NANOS
+                && isFullySent(request)
+                && request.stages().connection().isListenerNearlyFull()) {
+            request.client.closeAfterExchange();
+            request.onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
         }
-        request.client.closeAfterExchange();
-        request.onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
     }
 
     private static boolean isFullySent(HttpExchange request) {
         return request.isRequestComplete() && request.director != null && request.director.pendingBytes() == 0;
-    }
-
-    /// Whether a new request must not go to `endpoint`, because that was lately found to hang, and the request would
-    /// take the room that others have just made. The requests that fit below the listener's last tenth still go
-    /// there, and so find out when the Director has recovered.
-    /// The gateway's own requests take no room, and are never kept away.
-    public static boolean mustAvoid(HttpExchange request, EndpointHealth endpoint) {
-        var connection = request.stages().connection();
-        return endpoint.refusals.hangs(request.eventNanos())
-                && !(request.client instanceof OwnRequest)
-                && connection.isListenerNearlyFull()
-                && connection.isListenerShared();
     }
 }

@@ -288,7 +288,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         var exchange = stream().exchange;
         if (exchange != null) {
             exchange.checkDeadlines(now);
-            UnansweredRequests.giveWayIfNeeded(exchange, stream().reading.inputClosed(), now);
+            UnansweredRequests.check(exchange, stream().reading.inputClosed(), now);
         }
         if (departed) {
             closeUnlessUploading();

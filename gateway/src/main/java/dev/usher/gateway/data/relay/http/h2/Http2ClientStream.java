@@ -253,7 +253,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         var current = exchange;
         if (current != null) {
             current.checkDeadlines(now);
-            UnansweredRequests.giveWayIfNeeded(current, departed != null, now);
+            UnansweredRequests.check(current, departed != null, now);
         }
         var expired = timeout.expired(now, memoryShort && !isWritable());
         if ((closed() && departed == null) || expired == null) {

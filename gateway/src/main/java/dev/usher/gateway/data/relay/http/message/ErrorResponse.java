@@ -83,7 +83,7 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             problem(RejectionCause.EXPORT_MALFORMED, 400, "The export is not valid OTLP."),
             problem(RejectionCause.EXPORT_TOO_LARGE, 413, "The export is too large."),
             problem(RejectionCause.EXPORT_UNSUPPORTED, 415, "The gateway cannot read this export."),
-            problem(RejectionCause.CONNECTION_LIMIT, 503, "The listener has reached its connection limit."),
+            problem(RejectionCause.CONNECTION_LIMIT, 503, "The listener has no place left for this sender."),
             problem(RejectionCause.SOURCE_LIMIT, 503, "The source address has reached its connection limit."),
             problem(RejectionCause.RATE_LIMITED, 503, "Too many requests."),
             problem(
