@@ -6,14 +6,14 @@ import dev.usher.gateway.data.listener.Holder;
 import dev.usher.gateway.data.listener.ListenerContext;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the waiting traffic of one [Holder] from filling a listener. In the last tenth of the listener's places, or
-/// of the gateway's open files, a holder gets no new place while it holds more places than are free.
+/// Keeps the waiting traffic of one [Holder] from filling a listener. In the last tenth of the listener's places,
+/// or of the gateway's open files, a holder gets no new place while it holds more places than are free.
 ///
 /// It only counts, and does not ask why the traffic waits, because a long poll looks like a hang. *Thread-safe.*
 public record Bulkhead(ListenerContext listener, OpenFileBudget openFiles) {
 
-    /// Returns why a request or connection is refused with `connection_limit`, or null if it gets its place. The text
-    /// does not name the tenant, because `usher explain` shows it also to users who may not read such names.
+    /// Returns why a request or connection is refused with `connection_limit`, or null if it gets its place. The
+    /// text does not name the tenant, because `usher explain` also shows it to users who may not read such names.
     ///
     /// @param counted whether the place is already counted against the listener's limit and the open files
     public @Nullable String refusal(RoutedExchange routed, @Nullable Token token, boolean counted) {

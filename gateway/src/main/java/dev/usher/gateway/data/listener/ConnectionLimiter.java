@@ -97,8 +97,8 @@ public final class ConnectionLimiter {
         return byHolder.getOrDefault(holder, 0);
     }
 
-    /// Returns how many places are free after `further` ones are taken, or `Long.MAX_VALUE` if the last tenth of the
-    /// places is then still untouched.
+    /// Returns how many places are free after `further` ones are taken, or `Long.MAX_VALUE` if the last tenth of
+    /// the places is then still untouched.
     public long freeInLastTenth(int further) {
         int free = limits.connections() - total.get() - further;
         return free < tenth() ? Math.max(0, free) : Long.MAX_VALUE;

@@ -5,8 +5,8 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Token;
 import org.jspecify.annotations.Nullable;
 
-/// The senders whose waiting traffic counts together against a listener's places: those of one tenant at one cluster.
-/// *Immutable.*
+/// The senders whose waiting traffic counts together against a listener's places: those of one tenant at one
+/// cluster. *Immutable.*
 ///
 /// @param tenant null for senders without a token, and for all senders of a cluster that has only one tenant
 public record Holder(ClusterName cluster, @Nullable String tenant) {
