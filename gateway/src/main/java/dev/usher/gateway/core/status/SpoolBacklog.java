@@ -26,8 +26,8 @@ public record SpoolBacklog(
 
     /// The overall state of a spool. If several constants apply, the spool has the first of them.
     public enum State {
-        FAULTY,
         ORPHANED,
+        FAULTY,
         FULL,
         HOLDING,
         EMPTY
@@ -62,11 +62,11 @@ public record SpoolBacklog(
     }
 
     private static State state(SpoolStatus status, long sizeBytes) {
-        if (status.fault() != null) {
-            return State.FAULTY;
-        }
         if (status.orphaned()) {
             return State.ORPHANED;
+        }
+        if (status.fault() != null) {
+            return State.FAULTY;
         }
         boolean asideGivesWay = status.aside() > 0 && status.asideBytes() >= sizeBytes / SpoolStatus.ASIDE_KEPT_DIVISOR;
         if (sizeBytes > 0 && status.bytes() - (asideGivesWay ? status.asideBytes() : 0) >= sizeBytes) {

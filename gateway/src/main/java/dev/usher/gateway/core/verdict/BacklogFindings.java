@@ -197,12 +197,19 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
     ///
     /// @param listeners the settings of all listeners in force
     static Finding ofOrphan(SpoolBacklog spool, List<SpoolBacklog> all, List<ListenerSettings> listeners) {
-        var remedy = all.stream().anyMatch(each -> isUsedInPlaceOf(each, spool))
-                ? "start the gateway that the folder's file owner names, or delete that file and restart this gateway"
-                : editThatReplays(spool, listeners);
+        String remedy;
+        if (spool.fault() != null) {
+            remedy = "make the folder readable and writable for the gateway's user, and restart the gateway ("
+                    + spool.fault() + ")";
+        } else if (all.stream().anyMatch(each -> isUsedInPlaceOf(each, spool))) {
+            remedy = "start the gateway that the folder's file owner names,"
+                    + " or delete that file and restart this gateway";
+        } else {
+            remedy = editThatReplays(spool, listeners);
+        }
         var words = new Finding.Words(
                 "no listener replays the spool of " + spool.listener(),
-                content(spool),
+                spool.fault() == null ? content(spool) : "it may hold messages, but cannot be read",
                 "To deliver the messages, " + remedy + ". To give them up, delete " + spool.folder() + ".");
         var subject = new Finding.Subject(spool.listener(), List.of(), null, null, null);
         return new Finding(

@@ -67,7 +67,8 @@ public final class TrafficVerdict {
         }
         findings.addAll(outages.keySet());
         spools.stream()
-                .filter(spool -> spool.state() == SpoolBacklog.State.ORPHANED && spool.messages() > 0)
+                .filter(spool -> spool.state() == SpoolBacklog.State.ORPHANED)
+                .filter(spool -> spool.messages() > 0 || spool.fault() != null)
                 .map(spool -> BacklogFindings.ofOrphan(spool, spools, settings))
                 .forEach(findings::add);
         clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));

@@ -3210,7 +3210,7 @@ components:
         listener: {$ref: "#/components/schemas/Name"}
         protocol: {enum: [tcp, udp]}
         folder: {type: string}
-        state: {enum: [faulty, orphaned, full, holding, empty], description: The first that applies; no listener replays an orphaned spool}
+        state: {enum: [orphaned, faulty, full, holding, empty], description: The first that applies; no listener replays an orphaned spool}
         messages: {type: integer, description: On disk and not confirmed}
         bytes: {type: integer, description: The disk space that it takes}
         size_bytes: {type: integer, description: "Its limit, without the reserve for other targets; 0 if its listener is gone"}

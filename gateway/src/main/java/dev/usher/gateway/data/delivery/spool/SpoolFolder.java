@@ -199,6 +199,12 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
                 asideBytes);
     }
 
+    /// Returns the status of an orphaned spool whose folder cannot be read, so that its messages cannot be counted.
+    SpoolStatus statusAsUnreadable(IOException failure) {
+        var fault = SpoolFiles.describe(failure);
+        return new SpoolStatus(listener, protocol, path.toString(), true, 0, 0, 0, 0, null, 0, 0, 0, 0, 0, fault, 0, 0);
+    }
+
     /// Whether a running gateway has this spool open. That gateway's own process must not call it, as it would lose
     /// its locks.
     public boolean isInUse() throws IOException {

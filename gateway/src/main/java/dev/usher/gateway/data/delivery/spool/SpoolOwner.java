@@ -4,9 +4,13 @@ import dev.usher.foundation.address.HostAndPort;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +86,28 @@ public record SpoolOwner(
         }
     }
 
-    /// Whether `other` has both another file and another address, and so is a second gateway whatever its name.
+    /// Whether `other` has both another file and an address that can be bound beside this one, and so is a second
+    /// gateway whatever its name.
     private boolean standsBeside(SpoolOwner other) {
-        return address != null && other.address != null && !address.equals(other.address) && !hasFile(other.file);
+        return address != null && other.address != null && !hasFile(other.file) && !overlap(address, other.address);
+    }
+
+    /// Whether two listeners could not have these addresses at the same time, however they are spelled.
+    /// It may ask DNS.
+    private static boolean overlap(String first, String second) {
+        try {
+            var one = HostAndPort.parse(first);
+            var other = HostAndPort.parse(second);
+            return one.equals(other)
+                    || one.conflictsWith(other)
+                    || (one.port() == other.port() && !Collections.disjoint(resolve(one), resolve(other)));
+        } catch (UnknownHostException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static List<InetAddress> resolve(HostAndPort address) throws UnknownHostException {
+        return List.of(InetAddress.getAllByName(address.host()));
     }
 
     /// Whether this gateway may take the spool over from `earlier`, which is still running. It needs the same name

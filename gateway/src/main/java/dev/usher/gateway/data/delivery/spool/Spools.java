@@ -112,10 +112,14 @@ public final class Spools implements MetricSource {
         try {
             for (var folder : SpoolFolder.findAll(dataDir)) {
                 var spool = own.get(folder);
-                if (spool == null && folder.isInUse()) {
-                    ofOthers = true;
-                } else if (spool == null || !isInUse.test(spool)) {
-                    found.put(folder, folder.status(true));
+                try {
+                    if (spool == null && folder.isInUse()) {
+                        ofOthers = true;
+                    } else if (spool == null || !isInUse.test(spool)) {
+                        found.put(folder, folder.status(true));
+                    }
+                } catch (IOException failure) {
+                    found.put(folder, folder.statusAsUnreadable(failure));
                 }
             }
         } catch (IOException failure) {
@@ -124,7 +128,16 @@ public final class Spools implements MetricSource {
         hasSpoolsOfOthers = ofOthers;
         found.values().removeIf(status -> status.messages() == 0 && status.fault() == null);
         found.forEach((folder, status) -> {
-            if (!orphans.containsKey(folder)) {
+            if (orphans.containsKey(folder)) {
+                return;
+            }
+            if (status.fault() != null) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "spool {0}: no listener replays it, and it cannot be read: {1}",
+                        folder.path(),
+                        status.fault());
+            } else {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "spool {0}: no listener replays its {1} messages (expected: {2})",

@@ -81,7 +81,9 @@ export function spoolCondition(spools) {
   const reason = {
     faulty: `The spool of ${worst.listener} cannot use its disk: ${worst.fault}`,
     full: `The spool of ${worst.listener} takes no more messages.`,
-    orphaned: `No listener replays the ${count(worst.messages, 'message')} in ${worst.folder}.`,
+    orphaned: worst.fault
+      ? `No listener replays ${worst.folder}, which cannot be read: ${worst.fault}`
+      : `No listener replays the ${count(worst.messages, 'message')} in ${worst.folder}.`,
     holding: `The backlog of ${backlog} ${remaining ? `is gone in about ${remaining}` : 'is not shrinking'}.`,
   }[worst.state];
   const state = worst.state === 'holding' ? 'spooling' : `spool_${worst.state}`;

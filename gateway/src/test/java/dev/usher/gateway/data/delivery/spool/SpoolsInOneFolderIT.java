@@ -98,6 +98,45 @@ class SpoolsInOneFolderIT {
         assertThat(SpoolStoreIT.replay(start(name, file, port))).isEqualTo("of a");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        ":5514, 0.0.0.0:5514, of a",
+        ":5514, [::]:5514, of a",
+        "127.0.0.1:5514, :5514, of a",
+        "localhost:5514, 127.0.0.1:5514, of a",
+        "[::1]:5514, [0:0::1]:5514, of a",
+        "127.0.0.1:5514, 127.0.0.2:5514, ''",
+        ":5514, :5515, ''"
+    })
+    void flagsFindTheirSpoolAtAnyAddressThatOverlapsTheirOwn(String first, String second, String replayed)
+            throws IOException {
+        keep("of a\n", startWithFlags(first));
+        stop();
+
+        assertThat(SpoolStoreIT.replay(startWithFlags(second))).isEqualTo(replayed);
+    }
+
+    /// A link to itself stands for a folder of another user, because root cannot read it either.
+    @ParameterizedTest
+    @CsvSource({"queue", "lock"})
+    void aFolderThatCannotBeReadIsReportedAndHidesNoOtherSpool(String entry) throws IOException {
+        var unreadable = Files.createDirectories(root.resolve("data/spool/logs.tcp"));
+        Files.createSymbolicLink(unreadable.resolve(entry), Path.of(entry));
+
+        keep("of a\n", start("usher", "a.yaml", 5514));
+        gateways.getLast().findOrphans();
+
+        var backlogs = gateways.getLast().statuses().stream()
+                .map(status -> SpoolBacklog.of(status, status.sizeBytes(), null))
+                .toList();
+        assertThat(backlogs)
+                .extracting(SpoolBacklog::state)
+                .containsExactly(SpoolBacklog.State.ORPHANED, SpoolBacklog.State.HOLDING);
+        var finding = TrafficVerdict.of(List.of(), List.of(), backlogs).getFirst();
+        assertThat(finding.needsAttention()).isTrue();
+        assertThat(finding.words().nextStep()).contains(unreadable.resolve(entry).toString(), "restart");
+    }
+
     @Test
     void anEmptySpoolLeavesNoFileBehind() throws IOException {
         var spool = start("usher", "a.yaml", 5514);
@@ -125,13 +164,27 @@ class SpoolsInOneFolderIT {
     }
 
     private Spool start(String name, String fileName, int port) throws IOException {
-        var file = Files.writeString(root.resolve(fileName), """
+        var file = root.resolve(fileName);
+        var configuration = write(file, ":" + port);
+        return open(new SpoolOwner(name, configuration.gateway().dataDir(), file), configuration);
+    }
+
+    private Spool startWithFlags(String listen) throws IOException {
+        var configuration = write(root.resolve("printed.yaml"), listen);
+        var address = configuration.listeners().getFirst().address().toString();
+        return open(SpoolOwner.ofFlags("usher", configuration.gateway().dataDir(), address), configuration);
+    }
+
+    private static GatewayConfiguration write(Path file, String address) throws IOException {
+        Files.writeString(file, """
                 version: 1
-                listeners: [{name: logs, protocol: syslog, address: ':%d', target: {cluster: main, service: logs}}]
+                listeners: [{name: logs, protocol: syslog, address: '%s', target: {cluster: main, service: logs}}]
                 clusters: [{name: main, type: pool, directors: ['10.0.0.1:514']}]
-                """.formatted(port));
-        var configuration = GatewayConfiguration.loadToRun(file).value();
-        var owner = new SpoolOwner(name, configuration.gateway().dataDir(), file);
+                """.formatted(address));
+        return GatewayConfiguration.loadToRun(file).value();
+    }
+
+    private Spool open(SpoolOwner owner, GatewayConfiguration configuration) throws IOException {
         gateways.add(new Spools(owner, Ticker.system(), new Random(gateways.size()), _ -> true));
         return Objects.requireNonNull(
                 gateways.getLast().open(configuration.listeners().getFirst()));
