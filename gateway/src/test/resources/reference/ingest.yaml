@@ -43,6 +43,9 @@ paths:
   /v1/metrics: metrics
   /v1/traces: traces
   /v1development/profiles: profiles
+  /opentelemetry/v1/metrics: VictoriaMetrics
+  /insert/opentelemetry/v1/logs: VictoriaLogs
+  /insert/opentelemetry/v1/traces: VictoriaTraces
   /opentelemetry.proto.collector.logs.v1.LogsService/Export: logs
   /opentelemetry.proto.collector.metrics.v1.MetricsService/Export: metrics
   /opentelemetry.proto.collector.trace.v1.TraceService/Export: traces

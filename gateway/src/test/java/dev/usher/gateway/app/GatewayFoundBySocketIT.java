@@ -49,6 +49,7 @@ class GatewayFoundBySocketIT {
             assertThat(run("describe cluster main", "2>&1"))
                     .contains("Settings")
                     .doesNotContain("no_store");
+            assertThat(run("disable cluster main", "2>&1")).contains("no_store", "enabled: false");
             assertThat(run("--complete get cluster m", "2>&1")).isEqualTo("main\n");
         }
     }

@@ -79,6 +79,15 @@ class OpenFilesIT {
     @Test
     @Tag("soak")
     @Tag("devices")
+    void defaultLimitsGetNoWarningBesideAUdpListenerWhoseLimitIsLowered() throws IOException {
+        var output = start(SYSLOG, "protocol: udp").awaitOutput("ulimit -n (1024) leaves");
+
+        assertThat(output).contains("leaves room for").doesNotContain("the limits of the listeners need");
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("devices")
     void aDeviceWithSpreadHasAFileForEachDirector() throws IOException {
         start(SYSLOG + ", spread: true");
 

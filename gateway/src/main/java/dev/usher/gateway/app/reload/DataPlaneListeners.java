@@ -50,7 +50,7 @@ public final class DataPlaneListeners implements AutoCloseable {
             throw new UncheckedIOException(cause.getMessage(), cause);
         }
         running = change.commit();
-        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew(configured);
         dependencies.dataPlane().spools().findOrphans();
         listening = true;
     }
@@ -78,7 +78,7 @@ public final class DataPlaneListeners implements AutoCloseable {
             throw bug;
         }
         running = change.commit();
-        dependencies.dataPlane().warnIfOpenFilesAreTooFew();
+        dependencies.dataPlane().warnIfOpenFilesAreTooFew(next);
         dependencies.dataPlane().spools().findOrphans();
         configured = next;
     }

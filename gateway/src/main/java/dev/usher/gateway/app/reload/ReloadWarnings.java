@@ -35,7 +35,8 @@ public record ReloadWarnings(Function<GatewayConfiguration, List<String>> ofGate
                         ofStore.apply(next),
                         dataPlane.spools().leftBehindBy(next.listeners()),
                         UdpSessionLimits.warnings(next.listeners(), ProcessFiles::limit),
-                        dataPlane.openFileWarnings(UdpSessionLimits.lowered(next.listeners(), ProcessFiles::limit)))
+                        dataPlane.openFileWarnings(
+                                UdpSessionLimits.lowered(next.listeners(), ProcessFiles::limit), next.listeners()))
                 .flatMap(List::stream)
                 .toList());
     }

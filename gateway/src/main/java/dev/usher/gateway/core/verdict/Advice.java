@@ -1,9 +1,9 @@
 package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
-import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +57,10 @@ record Advice(List<ListenerSettings> listeners, boolean directorsOut) {
             case SPOOL -> protocols.anyMatch(each -> each.spool() == null);
             case SPOOL_ROOM -> protocols.anyMatch(each -> each.spool() != null);
             case RESEND -> syslog.anyMatch(each -> !each.resend());
-            case TCP_TO_DIRECTORS -> protocols.anyMatch(ListenerProtocol::sendsDatagrams);
+            case TCP_TO_DIRECTORS ->
+                protocols.anyMatch(each -> each instanceof UdpListenerSettings udp
+                        && udp.sendsDatagrams()
+                        && udp.flow() == UdpListenerSettings.FlowProtocol.NONE);
             case OCTET_COUNTING ->
                 syslog.anyMatch(each ->
                         !each.exportsOtlp() && each.directorFraming() != SyslogSettings.DirectorFraming.OCTET_COUNTED);

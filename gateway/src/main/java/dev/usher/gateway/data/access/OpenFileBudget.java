@@ -199,10 +199,12 @@ public final class OpenFileBudget {
 
     /// Logs a warning if the open files would run out before the `running` listeners reach their own limits.
     /// Default limits only get a remark, as they exceed the usual `ulimit -n`.
-    public void warnIfExceededBy(Collection<ListenerContext> running) {
+    ///
+    /// @param written the same listeners as the operator wrote them, before their session limits were lowered
+    public void warnIfExceededBy(Collection<ListenerContext> running, List<ListenerSettings> written) {
         var listeners = running.stream().map(ListenerContext::settings).toList();
-        warningsOf(listeners).forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
-        if (haveDefaultLimits(listeners) && filesNeededBy(listeners) > capacity()) {
+        warningsOf(listeners, written).forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
+        if (haveDefaultLimits(written) && filesNeededBy(listeners) > capacity()) {
             LOG.log(
                     Level.INFO,
                     "ulimit -n ({0}) leaves room for {1} connections at a time",
@@ -216,10 +218,10 @@ public final class OpenFileBudget {
     }
 
     /// Returns the warning that the limits of `listeners` need more open files than `ulimit -n` leaves them.
-    /// The list is empty if the files suffice, or if all limits are the defaults.
-    public List<String> warningsOf(List<ListenerSettings> listeners) {
+    /// The list is empty if the files suffice, or if all limits in `written` are the defaults.
+    public List<String> warningsOf(List<ListenerSettings> listeners, List<ListenerSettings> written) {
         long needed = filesNeededBy(listeners);
-        return needed <= capacity() || haveDefaultLimits(listeners)
+        return needed <= capacity() || haveDefaultLimits(written)
                 ? List.of()
                 : List.of("the limits of the listeners need " + needed + " open files, but ulimit -n ("
                         + ProcessFiles.limit() + ") leaves them " + capacity() + ", and further connections are"

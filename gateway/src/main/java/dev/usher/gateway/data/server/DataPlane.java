@@ -159,13 +159,15 @@ public final class DataPlane {
     }
 
     /// Logs a warning if the limits of the listeners that were started do not fit into the limit of open files.
-    public void warnIfOpenFilesAreTooFew() {
-        openFiles.warnIfExceededBy(listeners.values());
+    ///
+    /// @param written those listeners as the operator wrote them, before their session limits were lowered
+    public void warnIfOpenFilesAreTooFew(List<ListenerSettings> written) {
+        openFiles.warnIfExceededBy(listeners.values(), written);
     }
 
     /// Returns the warnings that [#warnIfOpenFilesAreTooFew] would log if the listeners were `next`.
-    public List<String> openFileWarnings(List<ListenerSettings> next) {
-        return openFiles.warningsOf(next);
+    public List<String> openFileWarnings(List<ListenerSettings> next, List<ListenerSettings> written) {
+        return openFiles.warningsOf(next, written);
     }
 
     public ExportSizeWarning newExportSizeWarning() {

@@ -341,6 +341,7 @@ class TrafficVerdictTest {
     @CsvSource(delimiter = '|', textBlock = """
             possibly_lost | resend            | protocol: syslog, resend: off | protocol: syslog
             possibly_lost | director_protocol | protocol: udp                 | protocol: udp, director_protocol: tcp
+            possibly_lost | director_protocol | protocol: udp                 | protocol: flow, source_address: none
             given_up      | spool: off        | protocol: syslog, spool: off  | protocol: syslog
             token_missing | not_required      | protocol: syslog              | protocol: syslog, token: not_required
             token_missing | not_required      | protocol: udp                 | protocol: http

@@ -100,7 +100,8 @@ public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies
             throw new ProblemException(
                     409,
                     "no_store",
-                    "This gateway has no store (expected: store in its configuration). Without one, make changes in its file.");
+                    "This gateway has no store (expected: store in its configuration)."
+                            + " Without one, make changes in its file, where enabled: false disables a cluster.");
         }
         return storeDependencies;
     }

@@ -12,7 +12,10 @@ public enum IngestProtocol {
             at(IngestProtocol.HTTP_LOGS_PATH, "POST", "OPTIONS"),
             at(IngestProtocol.HTTP_METRICS_PATH, "POST", "OPTIONS"),
             at(IngestProtocol.HTTP_TRACES_PATH, "POST", "OPTIONS"),
-            at("/v1development/profiles", "POST")),
+            at("/v1development/profiles", "POST"),
+            at("/opentelemetry/v1/metrics", "POST"),
+            at("/insert/opentelemetry/v1/logs", "POST"),
+            at("/insert/opentelemetry/v1/traces", "POST")),
     OTLP_GRPC(
             at(IngestProtocol.GRPC_LOGS_PATH, "POST"),
             at(IngestProtocol.GRPC_METRICS_PATH, "POST"),

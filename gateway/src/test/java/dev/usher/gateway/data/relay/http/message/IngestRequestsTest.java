@@ -35,6 +35,9 @@ class IngestRequestsTest {
             POST /v1/metrics/                                | otlp_http
             POST http://h/v1/logs?a=b                        | otlp_http
             OPTIONS /v1/logs                                 | otlp_http
+            POST /opentelemetry/v1/metrics                   | otlp_http
+            POST /insert/opentelemetry/v1/logs               | otlp_http
+            POST /insert/opentelemetry/v1/traces             | otlp_http
             POST /api/v1/write?extra_label=method=get        | remote_write
             POST /api/v1/push                                | remote_write
             POST /loki/api/v1/push?_stream_fields=method     | loki_push
