@@ -32,6 +32,15 @@
   {{- if not $listeners }}
     {{- fail "gateway.config.listeners: none (expected: your own listeners, or otlp_grpc or otlp_http in pool.services)" }}
   {{- end }}
+  {{- if kindIs "invalid" .Values.gateway.config.listeners }}
+    {{- $used := list (((include "usher.pool" . | fromJson).health).service) }}
+    {{- range $listeners }}{{ $used = append $used .name }}{{ end }}
+    {{- range $name, $port := include "usher.poolServices" . | fromJson }}
+      {{- if not (has $name $used) }}
+        {{- fail (printf "pool.services.%s: %v, which no listener uses (expected: a listener for it in gateway.config.listeners, as the chart's own serve only otlp_grpc and otlp_http)" $name $port) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
   {{- $secret := include "usher.tlsSecret" . }}
   {{- $certificates := list }}
   {{- range $listeners }}{{ $certificates = concat $certificates ((.tls).certificates | default list) }}{{ end }}

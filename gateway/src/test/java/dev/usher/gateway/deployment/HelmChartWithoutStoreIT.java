@@ -369,6 +369,7 @@ class HelmChartWithoutStoreIT {
             pool: {discover: ' '}                                      | pool.discover: missing (expected: the DNS name
             pool: {discover: 'collectors:4317'}                        | ports belong in pool.services
             pool: {services: {otlp_grpc: null, otlp_http: null}}       | pool.services: empty
+            pool: {services: {remote_write: 9090}}                     | pool.services.remote_write: 9090, which no listener
             pool: {tokens: [{name: a, digest: usher_a, expires: 1y}]}  | pool.tokens[0].digest: not a digest, and not shown
             {tls: {secretName: a}, gateway: {config: {listeners: [{HTTP}]}}}       | tls.secretName: a, which no listener uses
             gateway: {config: {listeners: [{HTTP, tls: {certificates: [{}]}}]}}    | tls.secretName: missing
