@@ -150,6 +150,15 @@ public final class OpenFileBudget {
         return used() >= capacity() - capacity() / 10;
     }
 
+    /// Returns for how many connections of `listener` there are files after `further` ones are admitted, or
+    /// `Long.MAX_VALUE` if the last tenth of the files is then still untouched.
+    long freeInLastTenth(ListenerContext listener, int further) {
+        int files = Math.max(1, filesOf(listener));
+        long capacity = capacity();
+        long free = capacity - used() - (long) further * files;
+        return free < capacity / 10 ? Math.max(0, free / files) : Long.MAX_VALUE;
+    }
+
     /// Reserves `files` for a copy or a replay, but only if at most half of the budget is in use afterwards.
     /// Returns whether it did.
     public boolean tryTakeFromFirstHalf(int files) {
@@ -190,10 +199,12 @@ public final class OpenFileBudget {
 
     /// Logs a warning if the open files would run out before the `running` listeners reach their own limits.
     /// Default limits only get a remark, as they exceed the usual `ulimit -n`.
-    public void warnIfExceededBy(Collection<ListenerContext> running) {
+    ///
+    /// @param written the same listeners as the operator wrote them, before their session limits were lowered
+    public void warnIfExceededBy(Collection<ListenerContext> running, List<ListenerSettings> written) {
         var listeners = running.stream().map(ListenerContext::settings).toList();
-        warningsOf(listeners).forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
-        if (haveDefaultLimits(listeners) && filesNeededBy(listeners) > capacity()) {
+        warningsOf(listeners, written).forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
+        if (haveDefaultLimits(written) && filesNeededBy(listeners) > capacity()) {
             LOG.log(
                     Level.INFO,
                     "ulimit -n ({0}) leaves room for {1} connections at a time",
@@ -207,10 +218,10 @@ public final class OpenFileBudget {
     }
 
     /// Returns the warning that the limits of `listeners` need more open files than `ulimit -n` leaves them.
-    /// The list is empty if the files suffice, or if all limits are the defaults.
-    public List<String> warningsOf(List<ListenerSettings> listeners) {
+    /// The list is empty if the files suffice, or if all limits in `written` are the defaults.
+    public List<String> warningsOf(List<ListenerSettings> listeners, List<ListenerSettings> written) {
         long needed = filesNeededBy(listeners);
-        return needed <= capacity() || haveDefaultLimits(listeners)
+        return needed <= capacity() || haveDefaultLimits(written)
                 ? List.of()
                 : List.of("the limits of the listeners need " + needed + " open files, but ulimit -n ("
                         + ProcessFiles.limit() + ") leaves them " + capacity() + ", and further connections are"
