@@ -690,13 +690,13 @@ clusters:
         host: sender
         # none, or gzip for the exports of listeners with director_protocol: otlp_http. Default: none.
         compression: none
-        # With hash_on: trace_id or resource, the limits of OTLP exports; docs/traffic/tail-sampling.md explains them.
+        # The limits of OTLP exports that are split; docs/traffic/tail-sampling.md explains them.
         traces:
           # The largest export of a sender, before and after decompression. 64KiB..256MiB. Default: 20MiB.
           export_size: 20MiB
           # The largest message that the Directors take. 64KiB..256MiB. Default: 4MiB.
           part_size: 4MiB
-          # Whether parts are compressed. Default: false.
+          # Whether parts are compressed. Default: whether the sender has compressed the export.
           gzip: false
         # Request headers for the Directors; docs/traffic/identity.md explains them. With a tenant or a secret here, give
         # the routes to this service `match.ingest`.

@@ -79,9 +79,9 @@ meanings:
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. A nearly full listener waits only 10 s for the answer to an upload whose sender has left. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
   director_without_http2: The request needs HTTP/2, as every gRPC call does, and the Director's service does not speak it. This does not count as a failure of the Director.
-  export_malformed: "An export for a cluster with `hash_on: trace_id` or `resource` is truncated, or is not OTLP. The Director that got it whole has refused it too."
+  export_malformed: "An export for a cluster with `hash_on: trace_id` or `resource`, or of a token with `tenant_from`, is truncated, or is not OTLP. The Director that got it whole has refused it too, or the token has no tenant of its own."
   export_too_large: Such an export exceeds the service's `traces.export_size`, before or after decompression, a built-in limit of its structure, or all of the gateway's memory for exports.
-  export_unsupported: Such an export has a content type or a compression that the gateway cannot read, and a Director has refused it too.
+  export_unsupported: Such an export has a content type or a compression that the gateway cannot read, and a Director has refused it too or its token has no tenant of its own.
   header_timeout: The client did not send the complete head of its request within `timeouts.header`. The same time holds for a PROXY header that has begun, and for the token on a TCP listener.
   header_too_large: The head of the request is larger than `limits.header_size` of the listener, has more than 128 header fields, or is larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.

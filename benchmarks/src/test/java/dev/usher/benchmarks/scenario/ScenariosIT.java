@@ -9,6 +9,7 @@ import dev.usher.benchmarks.scenario.connections.ConnectionLoad;
 import dev.usher.benchmarks.scenario.connections.Connections;
 import dev.usher.benchmarks.scenario.devices.Devices;
 import dev.usher.benchmarks.scenario.devices.SyslogOtlp;
+import dev.usher.benchmarks.scenario.exportsplit.RelayExports;
 import dev.usher.benchmarks.scenario.exportsplit.Resources;
 import dev.usher.benchmarks.scenario.exportsplit.Traces;
 import dev.usher.benchmarks.scenario.footprint.Footprint;
@@ -119,6 +120,14 @@ class ScenariosIT {
 
         assertThat(Files.readString(out.resolve("resources.md")))
                 .contains("| 512 spans, gRPC, whole |", "| 50 resources, HTTP, split |", "the official classes |");
+    }
+
+    @Test
+    void tenantsDeliversEverySpanInEveryRow() throws IOException, InterruptedException {
+        RelayExports.run(options(SHORTEST), null, 2);
+
+        assertThat(Files.readString(out.resolve("tenants.md")))
+                .contains("| 1 tenant, 1000 spans |", "| 100 tenants, 10000 spans |");
     }
 
     @Test

@@ -140,8 +140,11 @@ public final class Traces {
         var hashed = text.replace("policy: least_requests", "policy: consistent_hash, hash_on: '" + hashOn + "'")
                 .replace("    directors:", "    type: pool\n    directors:")
                 .replaceAll(", port: \\d+", "");
-        var http = UsherCandidate.withService(hashed, "otlp", "protocol: http1", "match: {ingest: otlp_http}", ports);
-        return UsherCandidate.withService(http, "grpc", "protocol: h2c", "match: {ingest: otlp_grpc}", ports);
+        // The parts are plain, because their compression would hide the cost of the split.
+        var plain = ", traces: {gzip: false}";
+        var http = UsherCandidate.withService(
+                hashed, "otlp", "protocol: http1" + plain, "match: {ingest: otlp_http}", ports);
+        return UsherCandidate.withService(http, "grpc", "protocol: h2c" + plain, "match: {ingest: otlp_grpc}", ports);
     }
 
     private static List<byte[]> batches(int count, int spans) {

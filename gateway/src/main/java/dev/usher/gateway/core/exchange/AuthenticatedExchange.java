@@ -1,7 +1,9 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Token;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,14 @@ public record AuthenticatedExchange(
         RoutedExchange routed,
         @Nullable Token token,
         @Nullable UncheckedTokens unchecked) {
+    private static final List<String> EXPORT_PATHS = List.of(
+            IngestProtocol.HTTP_LOGS_PATH,
+            IngestProtocol.HTTP_METRICS_PATH,
+            IngestProtocol.HTTP_TRACES_PATH,
+            IngestProtocol.GRPC_LOGS_PATH,
+            IngestProtocol.GRPC_METRICS_PATH,
+            IngestProtocol.GRPC_TRACES_PATH);
+
     public AuthenticatedExchange(RoutedExchange routed, @Nullable Token token) {
         this(routed, token, null);
     }
@@ -51,6 +61,25 @@ public record AuthenticatedExchange(
         return token == null ? routed.senderAttributes().get(Token.TENANT) : token.tenant();
     }
 
+    /// Whether the token is a relay's, whose OTLP exports are split by the tenants that their resources name.
+    public boolean isOfRelay() {
+        return token != null && token.tenantSelection().isEnabled();
+    }
+
+    /// Whether `request` is an OTLP export of a relay that has no tenant of its own. Only its parts have tenants.
+    public boolean awaitsTenants(RoutableRequest request) {
+        return isOfRelay()
+                && !attributes().containsKey(Token.TENANT)
+                && request.methodIs("POST")
+                && EXPORT_PATHS.stream().anyMatch(request::pathEndsWith);
+    }
+
+    /// Returns this exchange with a stand-in for the tenants of an export that [#awaitsTenants], by which the
+    /// export is checked before it is split.
+    public AuthenticatedExchange withAnyTenant() {
+        return token == null ? this : new AuthenticatedExchange(routed, token.withTenant("TENANT"));
+    }
+
     /// Whether the service's path prefix cannot be filled in for this exchange, because the attribute
     /// that the prefix needs is missing or is not one plain path segment.
     public boolean lacksPathSegment() {
@@ -61,6 +90,9 @@ public record AuthenticatedExchange(
     /// Whether `request` would reach its service without the tenant, or without another attribute that the
     /// service's headers or path need. A health check or preflight whose route waives the token needs no header.
     public boolean lacksTenant(RoutableRequest request) {
+        if (awaitsTenants(request)) {
+            return withAnyTenant().lacksTenant(request);
+        }
         if (lacksPathSegment()) {
             return true;
         }

@@ -12,6 +12,11 @@ public interface RoutableRequest {
     /// [dev.usher.gateway.core.net.UrlPathNormaliser].
     boolean pathStartsWith(String prefix);
 
+    /// Whether the normalised path ends with `suffix`, or with that and a slash.
+    default boolean pathEndsWith(String suffix) {
+        return false;
+    }
+
     /// Whether the path has a segment `..`, which servers resolve differently.
     boolean pathHasParentSegment();
 

@@ -126,6 +126,12 @@ public record Token(
                 ofOtherCluster);
     }
 
+    /// Returns this token without its attributes, for an export whose parts count for the tenants in its place.
+    public Token withoutAttributes() {
+        return new Token(
+                name, digest, expiresAtMillis, listeners, sources, Map.of(), tenantSelection, bytesPerSecond, jwt);
+    }
+
     public boolean hasByteLimit() {
         return bytesPerSecond > 0;
     }

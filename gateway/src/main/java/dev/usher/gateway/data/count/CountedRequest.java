@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.ExportCounts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StrayResources;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
@@ -81,6 +82,11 @@ public interface CountedRequest {
 
     @Nullable
     ExportCounts exportCounts();
+
+    /// Returns the stray resources of a relay's export, which has none until its final answer. Null unless the
+    /// export was split by tenant, so that its parts count for the tenants in its place.
+    @Nullable
+    StrayResources strayResources();
 
     long bytesIn();
 

@@ -54,12 +54,19 @@ public final class EventLoopTokenTraffic {
         var token = exchange.token();
         if (token == null) {
             countBytes(exchange.routed().cluster().name(), exchange.tenant(), bytes, nowNanos);
+        } else if (bytes > 0) {
+            tenantOf(exchange, token, counts.get(token), nowNanos).addBytes(bytes);
+        }
+        return countWithoutTenant(exchange, requests, bytes, nowNanos);
+    }
+
+    /// Does the same as [#count], but charges no tenant.
+    public boolean countWithoutTenant(AuthenticatedExchange exchange, int requests, long bytes, long nowNanos) {
+        var token = exchange.token();
+        if (token == null) {
             return false;
         }
         var counted = counts.get(token);
-        if (bytes > 0) {
-            tenantOf(exchange, token, counted, nowNanos).addBytes(bytes);
-        }
         if (token.jwt() != null) {
             // A JWT has no row in the store in which its traffic could be counted.
             return limiter.charge(token, bytes, nowNanos);
@@ -79,7 +86,7 @@ public final class EventLoopTokenTraffic {
         return limiter.charge(token, bytes, nowNanos);
     }
 
-    /// Counts the bytes of a sender without a token for its `tenant`. Does nothing if it has none.
+    /// Counts bytes for `tenant` alone, such as those of a sender without a token. Does nothing if it is null.
     public void countBytes(ClusterName cluster, @Nullable String tenant, long bytes, long nowNanos) {
         if (tenant != null && bytes > 0) {
             tenants.countsOf(cluster, tenant, nowNanos).addBytes(bytes);

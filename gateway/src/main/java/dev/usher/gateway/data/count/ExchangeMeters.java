@@ -73,6 +73,10 @@ public final class ExchangeMeters {
         if (export != null) {
             exports.add(export);
         }
+        var strays = request.strayResources();
+        if (strays != null) {
+            exports.add(strays);
+        }
         for (int i = 0; i < request.retries(); i++) {
             retried();
         }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.count;
 import dev.usher.gateway.core.exchange.ExportCounts;
 import dev.usher.gateway.core.exchange.ResourceCounts;
 import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.exchange.StrayResources;
 import dev.usher.gateway.core.exchange.WholeExportCounts;
 import dev.usher.gateway.core.status.MetricWriter;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,6 +15,9 @@ final class ExportMeters {
     private final Totals byTrace = new Totals();
     private final Totals byResource = new Totals();
     private final LongAdder rejectedRecords = new LongAdder();
+    private final LongAdder relayedExports = new LongAdder();
+    private final LongAdder straysOfOwnTenant = new LongAdder();
+    private final LongAdder straysRejected = new LongAdder();
 
     /// The counters for one way of splitting exports. For splitting by trace, the outcomes and the possible
     /// duplicates count spans. For splitting by resource, the outcomes count resources, and the possible
@@ -63,6 +67,12 @@ final class ExportMeters {
         }
     }
 
+    void add(StrayResources strays) {
+        relayedExports.increment();
+        straysOfOwnTenant.add(strays.ofOwnTenant());
+        straysRejected.add(strays.rejected());
+    }
+
     /// Adds a number that a Director has stated. It is capped, so that a wrong one cannot overflow the counter.
     private void addRejected(long records) {
         rejectedRecords.add(Math.min(records, Integer.MAX_VALUE));
@@ -75,10 +85,16 @@ final class ExportMeters {
         if (byResource.exports.sum() > 0) {
             writeResources(listener, cluster, out);
         }
+        if (relayedExports.sum() > 0) {
+            var strays = out.counter(
+                    "usher_otlp_stray_resources", "Resources of relays that named no tenant which the token allows.");
+            strays.add(straysOfOwnTenant.sum(), "listener", listener, "cluster", cluster, "outcome", "own_tenant");
+            strays.add(straysRejected.sum(), "listener", listener, "cluster", cluster, "outcome", "rejected");
+        }
         if (byResource.exports.sum() > 0 || rejectedRecords.sum() > 0) {
             out.counter(
                             "usher_otlp_records_rejected",
-                            "Spans, log records and data points that Directors refused for good.")
+                            "Spans, log records and data points that were refused for good.")
                     .add(rejectedRecords.sum(), "listener", listener, "cluster", cluster);
         }
     }
@@ -103,7 +119,7 @@ final class ExportMeters {
     private void writeResources(String listener, String cluster, MetricWriter out) {
         byResource.writeOutcomes(
                 "usher_otlp_resources",
-                "Resources of exports that were routed by resource, by what happened to them.",
+                "Resources of exports that were split by resource or by tenant, by what happened to them.",
                 listener,
                 cluster,
                 out);

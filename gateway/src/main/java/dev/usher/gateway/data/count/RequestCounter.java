@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
@@ -59,6 +60,34 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         }
     }
 
+    /// Counts an ended part of a relay's export as a request of its tenant, and for nothing else.
+    public void onTenantPart(CountedRequest part) {
+        var admission = Objects.requireNonNull(part.admission());
+        long endNanos = part.startedNanos() + part.totalNanos();
+        var fate = part.fate();
+        tokens.countForTenant(admission, fate, endNanos);
+        if (part.director() != null) {
+            tokens.countBytes(admission.routed().cluster().name(), admission.tenant(), part.bytesIn(), endNanos);
+        }
+        var trouble = fate == ExchangeOutcome.Fate.DELIVERED
+                ? null
+                : trouble(fate == ExchangeOutcome.Fate.LOST, codeOf(part), part);
+        tallies.of(meters.counts).countTenant(admission.tenant(), 1, part.bytesIn(), trouble);
+    }
+
+    /// Returns the token under which a request is tallied. That of an export which was split by tenant has no
+    /// tenant.
+    private static @Nullable Token talliedToken(CountedRequest request) {
+        var token = request.token();
+        return token == null || request.strayResources() == null ? token : token.withoutAttributes();
+    }
+
+    /// Whether the gateway itself has rejected records of an export that was otherwise answered with success.
+    private static boolean hasLostStrays(CountedRequest request) {
+        var strays = request.strayResources();
+        return strays != null && strays.rejected() > 0 && request.outcome() == ExchangeOutcome.PARTLY_REJECTED;
+    }
+
     public void onClosed(OpenChallenges challenges) {
         challenges.close(this::countFate);
     }
@@ -86,7 +115,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var fate = request.fate();
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         var ofTenant = ofKnownSender(request);
-        if (ofTenant != null) {
+        if (ofTenant != null && request.strayResources() == null) {
             tokens.countForTenant(ofTenant, fate, request.startedNanos() + request.totalNanos());
         }
         long bytes = request.takeNewBytes(request.bytesIn());
@@ -146,7 +175,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
     private void onServed(CountedRequest request, int count, long bytes) {
         var tally = tallies.of(meters.counts);
         var routed = request.routed();
-        tally.onServed(routed, request.source(), request.token(), count, bytes);
+        tally.onServed(routed, request.source(), talliedToken(request), count, bytes);
         tally.countTenant(tenantWithoutToken(request), count, bytes, null);
         if (routed != null && routed.fallbackFrom() != null) {
             tally.pairOf(routed).onFallback += count;
@@ -171,11 +200,11 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         tally.onFailed(
                 trouble,
                 request.source(),
-                request.token(),
+                talliedToken(request),
                 bytes,
                 (!stray && meters.counts.senders.onSeen(request.source())) || isUploadOfSender(request));
         tally.countTenant(tenantWithoutToken(request), 1, bytes, trouble);
-        var director = request.director();
+        var director = hasLostStrays(request) ? null : request.director();
         if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());
             tally.noteTenant(trouble, request.token());
@@ -200,6 +229,9 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var cause = request.cause();
         if (cause != null) {
             return isOverdue(request, cause) ? Trouble.OVERDUE + cause.code() : cause.code();
+        }
+        if (hasLostStrays(request)) {
+            return RejectionCause.TOKEN_ATTRIBUTE_MISSING.code();
         }
         return switch (request.outcome()) {
             case ABANDONED -> request.isUploadCut() ? Trouble.UPLOAD_CUT : Trouble.ABANDONED;

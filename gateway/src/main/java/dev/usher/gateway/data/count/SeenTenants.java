@@ -3,8 +3,8 @@ package dev.usher.gateway.data.count;
 import dev.usher.gateway.core.snapshot.Token;
 import org.jspecify.annotations.Nullable;
 
-/// Remembers whether some requests came from no tenant, from exactly one, or from several. A request without a token
-/// counts as several tenants, because nobody knows whose it is. *Not thread-safe.*
+/// Remembers whether some requests came from no tenant, from exactly one, or from several. A request without a token,
+/// or of a relay, counts as several tenants, because nobody knows whose it is. *Not thread-safe.*
 final class SeenTenants {
     /// The token of the last request, for as long as all requests had one tenant.
     private @Nullable Token token;
@@ -14,7 +14,9 @@ final class SeenTenants {
     @SuppressWarnings("ReferenceEquality") // It only saves the look-up of the tenants' names.
     void add(@Nullable Token next) {
         if (!several && (next != token || next == null)) {
-            several = next == null || token != null && !token.tenant().equals(next.tenant());
+            several = next == null
+                    || next.tenantSelection().isEnabled()
+                    || token != null && !token.tenant().equals(next.tenant());
             token = next;
         }
     }

@@ -20,6 +20,7 @@ import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.relay.http.HttpRelay;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.exportsplit.ClusterExportBytes;
 import dev.usher.gateway.data.relay.http.exportsplit.SplitQueue;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.shared.BufferMemoryMonitor;
@@ -111,8 +112,9 @@ public final class EventLoopState {
         this.clusters = new EventLoopClusters(
                 shared, pools, common.reconnectTargets, process.protocolFailures, this::reauthoriseLater);
         this.tallies = clusters.tallies;
-        this.splits = new SplitQueue(eventLoop, memory.exports);
-        this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
+        this.splits = new SplitQueue(eventLoop, memory.exports, process.exportBytes, process.refusedExports);
+        this.splitsOfCopies =
+                new SplitQueue(eventLoop, memory.copiedExports, new ClusterExportBytes(), process.refusedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, process::isDiscovering);
         this.drains = new EndpointDrains(
                 clusters, fallbacks, process.reconnects, shared.options().drainTimeout());

@@ -10,6 +10,8 @@ import dev.usher.gateway.data.delivery.otlp.SyslogExportLanes;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.TokenByteLimiter;
+import dev.usher.gateway.data.relay.http.exportsplit.ClusterExportBytes;
+import dev.usher.gateway.data.relay.http.exportsplit.RefusedExports;
 import dev.usher.gateway.data.shared.BufferMemoryMonitor;
 import dev.usher.gateway.data.shared.DataPlaneOptions;
 import dev.usher.gateway.data.upstream.FairShares;
@@ -35,6 +37,8 @@ public final class ProcessState implements MeterBinder {
     private static final int TURNS = 1024;
 
     public final BufferMemoryMonitor memory;
+    final ClusterExportBytes exportBytes = new ClusterExportBytes();
+    final RefusedExports refusedExports = new RefusedExports();
     public final OverloadGuard overload;
     public final TokenByteLimiter tokenBytes;
     public final TenantUsage tenants;

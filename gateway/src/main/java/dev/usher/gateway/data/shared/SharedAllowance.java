@@ -15,7 +15,12 @@ record SharedAllowance(
 
     @Override
     public boolean tryTake(int bytes) {
-        boolean granted = takenBytes.addAndGet(bytes) <= bytesMax;
+        return tryTake(bytes, 0);
+    }
+
+    @Override
+    public boolean tryTake(int bytes, long freeBytesMin) {
+        boolean granted = takenBytes.addAndGet(bytes) + freeBytesMin <= bytesMax;
         if (!granted) {
             release(bytes);
             onRefusal.run();

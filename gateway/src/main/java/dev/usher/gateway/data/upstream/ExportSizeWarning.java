@@ -40,7 +40,7 @@ public final class ExportSizeWarning {
     private Stream<String> warning(ClusterName cluster, TraceSettings settings) {
         // A sixteenth of the memory is left for the export's index, which needs less than that for
         // ordinary spans.
-        long largest = memoryBytes / 16 * 15 / SplitLimits.memoryFor(1, settings.gzip());
+        long largest = memoryBytes / 16 * 15 / SplitLimits.memoryFor(1, settings.gzipsParts(false));
         return settings.exportBytesMax() >> 20 <= largest >> 20
                 ? Stream.empty()
                 : Stream.of(

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.upstream;
 
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds the Directors for the parts of OTLP exports among the services of one event loop, and connects the
 /// parts to them. *Confined to one event loop.*
 ///
-/// @param reports the dispatcher to which the Directors' failures are reported
+/// @param reports the dispatcher to which the Directors' failures are reported, and which knows the fair shares
 record ServicePartDirectors(
         EventLoopClusters clusters,
         ListenerTimeouts timeouts,
@@ -41,11 +42,28 @@ record ServicePartDirectors(
     }
 
     @Override
-    public RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner, Consumer<Runnable> onFailure) {
+    public boolean hasSeveralClusters() {
+        return clusters.appliedSnapshot().clusters().size() > 1;
+    }
+
+    @Override
+    public RequestDispatcher dispatcherFor(
+            @Nullable DirectorRuntimeState owner, boolean ofTenant, Consumer<Runnable> onFailure) {
         return new RequestDispatcher() {
             @Override
             public void connectUpstream(HttpExchange part) {
-                connector.accept(part, owner);
+                if (!ofTenant || part.triedDirectors().any() || reports.admitsShare(part)) {
+                    connector.accept(part, owner);
+                } else {
+                    part.reject(RejectionCause.OVER_FAIR_SHARE);
+                }
+            }
+
+            @Override
+            public void onEnded(HttpExchange part) {
+                if (ofTenant) {
+                    reports.onEnded(part);
+                }
             }
 
             @Override

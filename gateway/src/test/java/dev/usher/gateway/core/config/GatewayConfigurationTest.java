@@ -189,7 +189,7 @@ class GatewayConfigurationTest {
                                 PathPrefix.parse("/otlp"),
                                 ServiceQuery.NONE,
                                 new DirectorHost.OfSender(),
-                                TraceSettings.DEFAULT,
+                                new TraceSettings(20 << 20, 4 << 20, false),
                                 ServiceSettings.Compression.NONE)));
     }
 

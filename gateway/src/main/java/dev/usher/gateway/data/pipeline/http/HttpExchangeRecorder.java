@@ -48,6 +48,23 @@ record HttpExchangeRecorder(
     }
 
     @Override
+    public boolean countForRelay(AuthenticatedExchange exchange, int requests, long bytes) {
+        return state.tokenTraffic.countWithoutTenant(exchange, requests, bytes, state.http.loop.clock.nanos());
+    }
+
+    @Override
+    public void onTenantPart(ExchangeSummary part, ExchangeSummary export) {
+        counter().onTenantPart(part);
+        var token = part.token();
+        var tap = connection.listener().tapPoint(token);
+        if (tap != null && token != null) {
+            part.copyRequestLine(export);
+            part.setDetail("part of tenant " + token.tenant() + (part.detail() == null ? "" : ": " + part.detail()));
+            tap.onRecord(record(part, Timings.total(part.totalNanos())), export.content().type(), null);
+        }
+    }
+
+    @Override
     public void onOpen(ExchangeSummary summary, long bytesIn, long completeNanos) {
         counter().onOpen(summary, bytesIn, completeNanos);
     }

@@ -21,6 +21,7 @@ import dev.usher.gateway.data.relay.http.exchange.ClientReads;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
+import dev.usher.gateway.data.relay.http.exportsplit.HeldExport;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.TraceContextFields;
 import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
@@ -173,7 +174,7 @@ public final class HttpPipeline {
                     exchange.reject(RejectionCause.RATE_LIMITED);
                     return;
                 }
-                if (!state.process.fairShares.admit(exchange)) {
+                if (!admitsShare(exchange)) {
                     exchange.reject(RejectionCause.OVER_FAIR_SHARE);
                     return;
                 }
@@ -190,9 +191,17 @@ public final class HttpPipeline {
                     .tryNextDirector();
         }
 
+        /// A relay's export is always admitted, because each of its parts is charged to its own tenant.
+        @Override
+        public boolean admitsShare(HttpExchange exchange) {
+            return HeldExport.isSplitByTenant(exchange) || state.process.fairShares.admit(exchange);
+        }
+
         @Override
         public void onEnded(HttpExchange exchange) {
-            state.process.fairShares.onEnded(exchange, state.clusters);
+            if (!HeldExport.isSplitByTenant(exchange)) {
+                state.process.fairShares.onEnded(exchange, state.clusters);
+            }
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.exportsplit;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Objects;
 
 /// Where the items of a message are, and which envelopes they have. *Confined to one event loop.*
@@ -10,7 +11,7 @@ import java.util.Objects;
 /// `ScopeSpans`. Its *own fields* are all but its children, and are kept as a list of byte ranges. The items of each
 /// Director form a list too, in the order of the message.
 ///
-/// Every item, envelope and range is an entry of six numbers in pooled memory, and is known by its address. The index
+/// Every item, envelope and range is an entry of seven numbers in pooled memory, and is known by its address. The index
 /// thus allocates no object for an item.
 @SuppressWarnings("EnumOrdinal") // An entry can store only numbers.
 final class ExportIndex {
@@ -22,7 +23,7 @@ final class ExportIndex {
     static final int SCOPE = 2;
     static final int SPAN = 3;
 
-    private static final int ENTRY_BYTES = 24;
+    private static final int ENTRY_BYTES = 28;
     private static final ScopeField[] SCOPE_FIELDS = ScopeField.values();
 
     // The byte offsets of the numbers in an item's entry. A range uses the first three, and an envelope uses
@@ -33,6 +34,7 @@ final class ExportIndex {
     private static final int PARENT = 12;
     private static final int RESOURCE_CHILD_BYTES = 16;
     private static final int SCOPE_CHILD_BYTES = 20;
+    private static final int ORDINAL = 24;
 
     // The byte offsets of the numbers in an envelope's entry.
     private static final int FIRST_RANGE = 0;
@@ -47,12 +49,14 @@ final class ExportIndex {
 
     private final BytePages entries;
     private final PartRouter router;
-    private final int[] firstItems = new int[PartRouter.DIRECTORS_MAX];
-    private final int[] lastItems = new int[PartRouter.DIRECTORS_MAX];
+    private int[] firstItems = {NONE};
+    private int[] lastItems = {NONE};
+    private BitSet unwanted = new BitSet(0);
     private int openEnvelope = NONE;
     private int items;
-    /// One bit for each Director that has an item.
-    private long directors;
+    private int leftOut;
+    /// The number of Directors that have an item.
+    private int directors;
 
     // The last key and its Director are cached, since the spans of a trace often follow each other.
     private long lastKeyHigh;
@@ -63,7 +67,10 @@ final class ExportIndex {
         this.itemLevel = itemLevel;
         entries = new BytePages(memory, SplitLimits.ENTRIES_MAX * ENTRY_BYTES);
         this.router = router;
-        Arrays.fill(firstItems, NONE);
+    }
+
+    void leaveOut(BitSet ordinals) {
+        unwanted = ordinals;
     }
 
     /// Opens the envelope of the request, or of a resource in the open request.
@@ -94,18 +101,26 @@ final class ExportIndex {
         entries.setInt(openEnvelope + RANGES, ranges(openEnvelope) + 1);
     }
 
-    /// Adds an item to the open envelope, and to the list of the Director that its key leads to.
+    /// Adds an item to the open envelope, and to the list of the Director that its key leads to, unless it is
+    /// to be left out.
     void addItem(int start, int end, long keyHigh, long keyLow) throws ExportRefused {
+        int ordinal = items + leftOut;
+        if (unwanted.get(ordinal)) {
+            leftOut++;
+            return;
+        }
         if (lastDirector == NONE || keyHigh != lastKeyHigh || keyLow != lastKeyLow) {
-            lastDirector = Objects.checkIndex(router.directorOf(keyHigh, keyLow), PartRouter.DIRECTORS_MAX);
+            lastDirector = Objects.checkIndex(router.directorOf(keyHigh, keyLow), SplitLimits.PARTS_MAX);
+            makeRoomFor(lastDirector);
             lastKeyHigh = keyHigh;
             lastKeyLow = keyLow;
         }
         int item = addRange(start, end);
         entries.setInt(item + PARENT, openEnvelope);
+        entries.setInt(item + ORDINAL, ordinal);
         if (firstItems[lastDirector] == NONE) {
             firstItems[lastDirector] = item;
-            directors |= 1L << lastDirector;
+            directors++;
         } else {
             setNext(lastItems[lastDirector], item);
         }
@@ -113,14 +128,37 @@ final class ExportIndex {
         items++;
     }
 
+    private void makeRoomFor(int director) {
+        int before = firstItems.length;
+        if (director >= before) {
+            firstItems = Arrays.copyOf(firstItems, 2 * director);
+            lastItems = Arrays.copyOf(lastItems, 2 * director);
+            Arrays.fill(firstItems, before, firstItems.length, NONE);
+        }
+    }
+
     int items() {
         return items;
+    }
+
+    int leftOut() {
+        return leftOut;
+    }
+
+    /// Returns a number above the index of every Director that has an item.
+    int directorsEnd() {
+        return firstItems.length;
+    }
+
+    /// Returns how many items come before `item` in the message, including those that are left out.
+    int ordinal(int item) {
+        return entries.getInt(item + ORDINAL);
     }
 
     /// Returns the index of the Director that gets all items, or [#NONE] if there is no item or several
     /// Directors get some.
     int onlyDirector() {
-        return Long.bitCount(directors) == 1 ? lastDirector : NONE;
+        return directors == 1 ? lastDirector : NONE;
     }
 
     int firstItem(int director) {

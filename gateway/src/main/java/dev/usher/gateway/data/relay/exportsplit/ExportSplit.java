@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ public final class ExportSplit {
     private Phase phase = Phase.NEW;
     private SplitStage stage = _ -> true;
     private BytePages written;
+    private int[] writtenOrdinals = {};
     private @Nullable PartCompression compression;
     private @Nullable Whole whole;
 
@@ -108,6 +110,17 @@ public final class ExportSplit {
         written = new BytePages(plainPart, 0);
     }
 
+    /// Keeps the spans or resources with these [SplitPart#ordinals] out of the parts. Call it before the first
+    /// step.
+    public void leaveOut(BitSet ordinals) {
+        index.leaveOut(ordinals);
+    }
+
+    /// Whether the body has a span or resource that [#leaveOut] has named.
+    public boolean hasLeftOut() {
+        return index.leftOut() > 0;
+    }
+
     /// Does up to about a millisecond of work, and returns true when the split is done. If it throws
     /// `ExportRefused`, the split has been released.
     public boolean step() throws ExportRefused {
@@ -123,6 +136,9 @@ public final class ExportSplit {
             while (phase != Phase.DONE && budget.isLeft() && stage.advance(budget)) {
                 phase = nextPhase();
             }
+            if (phase == Phase.DECODING) {
+                reserveRest();
+            }
         } catch (ExportRefused refused) {
             long needed = refused.kind() == ExportRefused.Kind.NO_MEMORY ? neededBytes() : 0;
             release();
@@ -133,6 +149,23 @@ public final class ExportSplit {
             throw e;
         }
         return phase == Phase.DONE;
+    }
+
+    /// Reserves the memory that the rest of the split will need, if the rest of the body expands as its beginning
+    /// has. Large exports would otherwise grow side by side until memory is used up, and be refused half done.
+    private void reserveRest() throws ExportRefused {
+        // These two decoders have the whole message from the start, or save no work by being refused early.
+        if (body.readerIndex() == 0 || stage instanceof SnappyBlockDecoding || stage instanceof IdentityDecoding) {
+            return;
+        }
+        long total = Math.min((long) message.size() * body.writerIndex() / body.readerIndex(), limits.exportBytesMax());
+        long forParts = limits.gzipParts()
+                ? Math.min(total, limits.partBytesMax()) + 2L * body.writerIndex() + PartCompression.WORKING_BYTES
+                : total;
+        int rest = Math.clamp(total - message.size() + forParts, 0, SplitLimits.BYTES_MAX);
+        if (!allowance.tryReserve(rest)) {
+            throw ExportRefused.noMemory(rest);
+        }
     }
 
     /// The least memory that the body and its split need at one time, by what is known so far.
@@ -148,8 +181,7 @@ public final class ExportSplit {
     }
 
     /// Returns the one Director that can take the body unchanged. Returns null unless a split by resource is
-    /// done, and has found that all resources go to one Director and either fit into one part or are a single
-    /// resource.
+    /// done, and has found no reason to write parts; see [SplitLimits.Rewrite].
     public @Nullable Whole whole() {
         return whole;
     }
@@ -242,9 +274,13 @@ public final class ExportSplit {
     }
 
     private Phase beginPlanning() {
-        boolean fits = message.size() <= limits.partBytesMax() || index.items() == 1;
-        if (resources == null || !fits || index.onlyDirector() == ExportIndex.NONE) {
-            return begin(Phase.PLANNING, new PartPlanning(index, syntax, limits, plans));
+        boolean mayStayWhole = switch (limits.rewrite()) {
+            case IF_DIVIDED -> true;
+            case IF_DIVIDED_OR_LARGE -> message.size() <= limits.partBytesMax() || index.items() == 1;
+            case ALWAYS, IN_HALVES -> false;
+        };
+        if (resources == null || !mayStayWhole || hasLeftOut() || index.onlyDirector() == ExportIndex.NONE) {
+            return begin(Phase.PLANNING, new PartPlanning(index, syntax, limits.forMessage(message.size()), plans));
         }
         whole = new Whole(index.onlyDirector(), index.items());
         releaseAllButParts();
@@ -260,12 +296,15 @@ public final class ExportSplit {
         int roomForPrefix = limits.gzipParts() ? 0 : prefixBytes;
         written = new BytePages(plainPart, roomForPrefix + plan.bytes());
         written.extend(roomForPrefix);
-        return begin(Phase.WRITING, new PartWriting(message, index, syntax, plan, written));
+        var writing = new PartWriting(message, index, syntax, plan, written);
+        writtenOrdinals = writing.ordinals;
+        return begin(Phase.WRITING, writing);
     }
 
     private Phase beginCompression() throws ExportRefused {
         if (compression == null) {
-            compression = new PartCompression(scratch, compressedPart);
+            boolean hard = limits.rewrite() == SplitLimits.Rewrite.IN_HALVES;
+            compression = new PartCompression(scratch, compressedPart, hard);
         }
         compression.begin(written, prefixBytes);
         return begin(Phase.COMPRESSING, compression);
@@ -278,7 +317,7 @@ public final class ExportSplit {
         }
         var plan = plans.remove();
         var bytes = memory.handOver();
-        parts.add(new SplitPart(plan.director(), plan.items(), bytes));
+        parts.add(new SplitPart(plan.director(), writtenOrdinals, bytes));
         if (format == ExportFormat.GRPC) {
             bytes.setBoolean(0, limits.gzipParts()).setInt(1, bytes.readableBytes() - GRPC_PREFIX_BYTES);
         }

@@ -45,7 +45,7 @@ final class JsonWalk {
         text = new JsonText(message, tokens);
     }
 
-    long endResource() {
+    long endResource() throws ExportRefused {
         return visitor.endResource();
     }
 
@@ -110,6 +110,9 @@ final class JsonWalk {
                 require(token == Token.STRING, "a string");
                 text.begin(field.type == OtlpField.Type.BYTES);
                 textField = field;
+                if (field == OtlpField.STRING_VALUE && visitor.wantsText()) {
+                    reportText();
+                }
             }
             case BOOL -> {
                 int first = message.get(tokens.start());
@@ -120,6 +123,13 @@ final class JsonWalk {
                 visitor.accept(field, hashOfNumber(field, token));
                 budget.spend(TextHash.DOUBLE_PRICE);
             }
+        }
+    }
+
+    private void reportText() {
+        int length = tokens.unescape(word);
+        if (length >= 0 && length <= ResourceVisitor.TEXT_LENGTH_MAX) {
+            visitor.acceptText(new String(word, 0, length));
         }
     }
 
@@ -146,9 +156,14 @@ final class JsonWalk {
         int length = token == Token.STRING ? tokens.unescape(word) : token == Token.OTHER ? copyToken() : -1;
         require(length > 0, "a number");
         try {
-            return field.type == OtlpField.Type.INT
-                    ? TextHash.of(new BigDecimal(word, 0, length).longValueExact())
-                    : TextHash.of(Double.parseDouble(new String(word, 0, length)));
+            if (field.type == OtlpField.Type.DOUBLE) {
+                return TextHash.of(Double.parseDouble(new String(word, 0, length)));
+            }
+            long integer = new BigDecimal(word, 0, length).longValueExact();
+            if (visitor.wantsText()) {
+                visitor.acceptText(Long.toString(integer));
+            }
+            return TextHash.of(integer);
         } catch (NumberFormatException | ArithmeticException _) {
             throw wrongValue(field.type == OtlpField.Type.INT ? "an integer of 64 bits" : "a number");
         }

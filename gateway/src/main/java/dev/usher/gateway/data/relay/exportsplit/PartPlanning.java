@@ -66,7 +66,7 @@ final class PartPlanning implements SplitStage {
         while (budget.isLeft()) {
             if (item == NONE) {
                 closePart();
-                if (++director == PartRouter.DIRECTORS_MAX) {
+                if (++director == index.directorsEnd()) {
                     return true;
                 }
                 item = index.firstItem(director);

@@ -10,6 +10,9 @@ import static dev.usher.gateway.data.relay.exportsplit.ExportIndex.SPAN;
 final class PartWriting implements SplitStage {
     private static final int ENTRY_PRICE = 30;
 
+    /// The ordinal of each item that is written; see [SplitPart#ordinals].
+    final int[] ordinals;
+
     private final BytePages message;
     private final ExportIndex index;
     private final EnvelopeSyntax syntax;
@@ -35,6 +38,7 @@ final class PartWriting implements SplitStage {
         this.out = out;
         item = plan.firstItem();
         itemsLeft = plan.items();
+        ordinals = new int[itemsLeft];
     }
 
     @Override
@@ -81,6 +85,7 @@ final class PartWriting implements SplitStage {
         separate();
         if (level == index.itemLevel) {
             beginCopy(item);
+            ordinals[ordinals.length - itemsLeft] = index.ordinal(item);
             item = index.next(item);
             itemsLeft--;
             return;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.exportsplit;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class ProtobufWalk implements SplitStage {
         ends[0] = end;
     }
 
-    long endResource() {
+    long endResource() throws ExportRefused {
         return visitor.endResource();
     }
 
@@ -93,9 +94,15 @@ final class ProtobufWalk implements SplitStage {
             case STRING, BYTES -> {
                 textField = field;
                 textPosition = fields.content();
+                if (field == OtlpField.STRING_VALUE && visitor.wantsText()) {
+                    reportText();
+                }
             }
             case BOOL -> visitor.accept(field, TextHash.of(fields.varint() != 0));
             case INT -> {
+                if (visitor.wantsText()) {
+                    visitor.acceptText(Long.toString(fields.varint()));
+                }
                 visitor.accept(field, TextHash.of(fields.varint()));
                 budget.spend(TextHash.INT_PRICE);
             }
@@ -103,6 +110,17 @@ final class ProtobufWalk implements SplitStage {
                 visitor.accept(field, TextHash.of(Double.longBitsToDouble(message.getLong(fields.content()))));
                 budget.spend(TextHash.DOUBLE_PRICE);
             }
+        }
+    }
+
+    private void reportText() {
+        int length = fields.position() - textPosition;
+        if (length <= ResourceVisitor.TEXT_LENGTH_MAX) {
+            var bytes = new byte[length];
+            for (int i = 0; i < length; i++) {
+                bytes[i] = message.get(textPosition + i);
+            }
+            visitor.acceptText(new String(bytes, StandardCharsets.ISO_8859_1));
         }
     }
 

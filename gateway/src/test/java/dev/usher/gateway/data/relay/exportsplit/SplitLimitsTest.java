@@ -215,14 +215,36 @@ class SplitLimitsTest {
     @EnumSource(
             value = ExportFormat.class,
             names = {"PROTOBUF", "JSON"})
-    void nothingIsAllocatedForASpan(ExportFormat format) throws ExportRefused {
+    void nothingButItsOrdinalIsAllocatedForASpan(ExportFormat format) throws ExportRefused {
         var few = exportOf(format, 8);
         var many = exportOf(format, 2000);
         allocatedBesideBuffers(format, many);
 
         // The smallest object has 8 bytes.
         assertThat(allocatedBesideBuffers(format, many) - allocatedBesideBuffers(format, few))
-                .isLessThan(2000);
+                .isLessThan(2000 * Integer.BYTES + 2000);
+    }
+
+    @Test
+    void theWorkAndMemoryOfASplitByTenantGrowNoFasterThanTheExport() throws ExportRefused {
+        var usual = splitByTenant(2);
+        var tenfold = splitByTenant(20);
+
+        assertThat(tenfold.steps).isLessThanOrEqualTo(10 * usual.steps);
+        assertThat(tenfold.memory.peakBytes).isLessThanOrEqualTo(10 * usual.memory.peakBytes);
+    }
+
+    private static SplitRun splitByTenant(int spansOfEach) throws ExportRefused {
+        var tenants = new ResourceTenants(OtlpSignal.TRACES, "service.name", _ -> true, null);
+        var run = new SplitRun(PROTOBUF)
+                .reading(() -> tenants)
+                .router(tenants)
+                .encoding(BodyEncoding.GZIP)
+                .limits(new SplitLimits(20 << 20, 4 << 20, true))
+                .stepUnits(10_000);
+        var export = TraceBatches.ofServices(new Random(1), 100, spansOfEach);
+        assertThat(run.split(ExportBodies.gzip(export.toByteArray()))).hasSize(100);
+        return run;
     }
 
     private static byte[] exportOf(ExportFormat format, int spans) {

@@ -41,6 +41,10 @@ public interface DirectorStream extends BodySink, RelaySink {
         return List.of();
     }
 
+    /// Tells the stream that the client has closed its connection or its sending side, and that the exchange goes
+    /// on.
+    default void onSenderLeft() {}
+
     /// Does the stream's timed work that is due by `now`, such as giving up on a silent connection. Called a
     /// few times a second.
     default void checkDeadlines(long now) {}

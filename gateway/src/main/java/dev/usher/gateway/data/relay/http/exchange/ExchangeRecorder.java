@@ -27,6 +27,14 @@ public interface ExchangeRecorder {
     /// above its limit of bytes.
     boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes);
 
+    /// Does the same as [#countForToken] for an export that was split by tenant, but charges no tenant.
+    default boolean countForRelay(AuthenticatedExchange exchange, int requests, long bytes) {
+        return false;
+    }
+
+    /// Counts an ended `part` of a relay's `export` as a request of the part's tenant, and shows it to the taps.
+    default void onTenantPart(ExchangeSummary part, ExchangeSummary export) {}
+
     /// Counts, for the sender's figures, the bytes that an exchange which is still open has brought so far.
     ///
     /// @param completeNanos for how long the exchange's request has been complete; 0 if it is not complete

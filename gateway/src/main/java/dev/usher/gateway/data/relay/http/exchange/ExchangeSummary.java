@@ -10,6 +10,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RequestSpan;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.exchange.StrayResources;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
@@ -124,6 +125,7 @@ public final class ExchangeSummary implements CountedRequest {
 
     private @Nullable String quote;
     private @Nullable ExportCounts exportCounts;
+    private @Nullable StrayResources strayResources;
     private int retries;
     private long takenBytes;
     private boolean upgrade;
@@ -380,6 +382,22 @@ public final class ExchangeSummary implements CountedRequest {
     @Override
     public @Nullable ExportCounts exportCounts() {
         return exportCounts;
+    }
+
+    public void setStrayResources(StrayResources strays) {
+        strayResources = strays;
+    }
+
+    @Override
+    public @Nullable StrayResources strayResources() {
+        return strayResources;
+    }
+
+    /// Gives this part of a split OTLP export the request line of that `export`, so that it can be shown.
+    public void copyRequestLine(ExchangeSummary export) {
+        method = export.method;
+        path = export.path;
+        requestId = export.requestId;
     }
 
     public void setChoice(DirectorChoice latest) {

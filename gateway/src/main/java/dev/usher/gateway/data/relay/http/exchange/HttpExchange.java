@@ -492,6 +492,9 @@ public final class HttpExchange extends RelayedExchange {
     /// @return whether the client is taken to be gone, because one that still reads does not close in the
     ///     middle of a stalled response
     public boolean onClientHalfClose() {
+        if (director != null) {
+            director.onSenderLeft();
+        }
         return reportIfClientWaitedInVain() && state == State.RESPONDING;
     }
 

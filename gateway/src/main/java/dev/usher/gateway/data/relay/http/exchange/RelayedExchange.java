@@ -216,8 +216,11 @@ public abstract class RelayedExchange {
             return false;
         }
         countedBytes = bytesFromClient();
-        return stages().recorder()
-                .countForToken(authenticated(), before < 0 ? 1 : 0, countedBytes - Math.max(0, before));
+        int requests = before < 0 ? 1 : 0;
+        long bytes = countedBytes - Math.max(0, before);
+        return summary.strayResources() == null
+                ? stages().recorder().countForToken(authenticated(), requests, bytes)
+                : stages().recorder().countForRelay(authenticated(), requests, bytes);
     }
 
     /// Bytes received from the client that the Director has not got yet.

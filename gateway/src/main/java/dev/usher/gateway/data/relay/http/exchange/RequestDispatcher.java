@@ -7,8 +7,14 @@ import dev.usher.gateway.data.director.RequestOutcome;
 public interface RequestDispatcher {
 
     /// Picks a Director and connects to it. Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or
-    /// later, or [HttpExchange#sendTo] for a trace export that is split.
+    /// later, or [HttpExchange#sendTo] for an OTLP export that is split.
     void connectUpstream(HttpExchange exchange);
+
+    /// Returns whether a request, or a part of a relay's export, is within its tenant's fair share, and charges it.
+    /// [#onEnded] must follow.
+    default boolean admitsShare(HttpExchange exchange) {
+        return true;
+    }
 
     /// Whether an exchange may be retried after its Director failed; if so, withdraws a retry from the
     /// budget.

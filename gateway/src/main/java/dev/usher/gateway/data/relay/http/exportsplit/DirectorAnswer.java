@@ -68,6 +68,12 @@ record DirectorAnswer(
         };
     }
 
+    /// Whether the Director has refused the body for its size. gRPC's own limit needs no smaller parts, as it
+    /// applies after decompression, where no part is larger than its export.
+    boolean isTooLarge() {
+        return ExchangeOutcome.ofAnswer(head.status, grpcStatus, namesTimeToWait) == ExchangeOutcome.TOO_LARGE;
+    }
+
     /// Whether the answer has a `content-encoding`, or in gRPC a compressed message. A Director may compress
     /// its answer to a compressed part, and the sender may not understand that compression.
     boolean isCompressed() {

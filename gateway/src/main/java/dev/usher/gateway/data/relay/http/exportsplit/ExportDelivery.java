@@ -2,22 +2,24 @@ package dev.usher.gateway.data.relay.http.exportsplit;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StrayResources;
+import dev.usher.gateway.core.exchange.WholeExportCounts;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
-import dev.usher.gateway.data.relay.exportsplit.BodyEncoding;
-import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.data.relay.exportsplit.ExportRefused;
-import dev.usher.gateway.data.relay.exportsplit.ExportSplit;
-import dev.usher.gateway.data.relay.exportsplit.ResourceHash;
-import dev.usher.gateway.data.relay.exportsplit.SplitLimits;
 import dev.usher.gateway.data.relay.exportsplit.SplitPart;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
-import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
+import dev.usher.gateway.data.relay.http.exportsplit.ExportSplitter.Split;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Splits one export, sends its parts, and moves the spans or resources of a failed Director to the next
@@ -32,68 +34,90 @@ final class ExportDelivery {
     /// the cause, and goes to no further Director.
     private static final int BROKEN_MAX = 2;
 
-    /// The upper bound of the wait for a Director's answer before a part may move to a faster Director. It is
-    /// half of the 10 s after which exporters give up, so that another Director has time to answer.
-    private static final long PATIENCE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
-
-    private static final long PATIENCE_NANOS_MIN = Duration.ofSeconds(1).toNanos();
-
     private static final int SMALL_PART_BYTES = 256 << 10;
+
+    /// The most parts of one export that are halved, which bounds the requests to a Director that answers 413 to
+    /// all.
+    private static final int HALVINGS_MAX = 256;
+
+    /// The time from the end of its body for which an export goes on without its sender. Some senders close their
+    /// connection at once, while one that has waited for so long has given up, and will repeat the export.
+    private static final long ORPHAN_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
+    /// The approximate heap memory of a part without its ordinals.
+    private static final int PART_HEAP_BYTES = 512;
 
     private final HttpExchange exchange;
     private final ExportHeaders headers;
-    private final ExportFormat format;
     private final boolean byResource;
     private final long startNanos;
     private final PartDirectors directors;
     private final SplitQueue queue;
+    private final ExportAccount memory;
+    private final ExportSplitter splitter;
     private final ExportOutcome outcome;
+    private final AcceptedItems accepted;
+    private final SlowParts slow;
     private final PendingFailures failures = new PendingFailures();
+    private final PartWindow window = new PartWindow();
 
-    /// The splits in progress. Until [#release], every buffer of the export belongs to an element of this list,
+    /// The splits in progress. Until [#release], every buffer of the export belongs to an element of this set,
     /// `requests`, `throttled` or `refusedParts`.
-    private final List<Split> splits = new ArrayList<>(1);
+    private final Set<Split> splits = Collections.newSetFromMap(new IdentityHashMap<>(2));
 
-    private final List<PartRequest> requests = new ArrayList<>();
+    private final Set<PartRequest> requests = new LinkedHashSet<>();
     private final ThrottledParts throttled = new ThrottledParts();
     private final List<RefusedPart> refusedParts = new ArrayList<>(0);
+    private long completeNanos;
+    private int heapBytes;
+    private int halvings;
+    private boolean senderLeft;
+    private boolean orphaned;
     private boolean released;
 
-    /// Content that is being divided among the Directors of `ranking`.
-    ///
-    /// @param erred the request whose answer, an internal error, has caused this split; null if it has another
-    ///     cause
-    private record Split(
-            PartContent content,
-            PartDirectors.Ranking ranking,
-            SplitLimits limits,
-            ExportSplit work,
-            @Nullable PartRequest erred) {}
-
-    ExportDelivery(HttpExchange exchange, ExportHeaders headers, PartDirectors directors, SplitQueue queue) {
+    ExportDelivery(
+            HttpExchange exchange,
+            ExportHeaders headers,
+            PartDirectors directors,
+            SplitQueue queue,
+            ExportAccount memory) {
         this.exchange = exchange;
         this.headers = headers;
-        this.format = headers.format();
         this.directors = directors;
         this.queue = queue;
-        this.byResource = routed().cluster().balancing().splitsResources();
+        this.memory = memory;
+        this.splitter = new ExportSplitter(exchange, headers, memory);
+        this.byResource = splitter.byResource();
         this.startNanos = exchange.eventNanos();
+        this.completeNanos = startNanos;
         this.outcome = new ExportOutcome(exchange, headers, byResource);
+        this.accepted = new AcceptedItems(exchange, splitter.routing, queue.refused);
+        this.slow = new SlowParts(exchange, directors, byResource);
     }
 
     /// Begins to split the sender's complete body, or refuses the export if no Director is left. Takes over
     /// `body` and its share of the memory allowance.
-    void start(ByteBuf body) {
-        var whole = PartContent.ofSender(body, headers.encoding(), routed().fallbackFrom() != null);
-        if (!trySplit(whole, null)) {
-            whole.release(queue.memory);
+    void start(ByteBuf body, long bodyHash) {
+        completeNanos = exchange.eventNanos();
+        splitter.onBody(body);
+        var earlier = accepted.recall(bodyHash);
+        if (earlier != null) {
+            outcome.onRepeat(earlier);
+        }
+        splitOrGiveUp(PartContent.ofSender(body, headers.encoding(), routed().fallbackFrom() != null));
+    }
+
+    private void splitOrGiveUp(PartContent content) {
+        if (!trySplit(content, null)) {
+            content.release(memory);
             refuse(RejectionCause.NO_HEALTHY_DIRECTOR, "the last Director left while the export arrived");
         }
     }
 
-    /// Rejects an export of which nothing was sent with `cause`, after the current event.
+    /// Rejects the export with `cause`, after the current event and once no part is left.
     void refuse(RejectionCause cause, String detail) {
-        queue.afterEvent(task(() -> outcome.onUndelivered(cause, detail, null)));
+        outcome.onUndelivered(cause, detail, null);
+        queue.afterEvent(task(() -> {}));
     }
 
     private RoutedExchange routed() {
@@ -126,6 +150,11 @@ final class ExportDelivery {
             throttled.takeAll().forEach(this::settle);
         }
         if (!working && throttled.isEmpty()) {
+            if (outcome.willBeRepeated()) {
+                accepted.remember();
+            } else {
+                accepted.forget();
+            }
             outcome.answerSender();
         }
     }
@@ -135,60 +164,60 @@ final class ExportDelivery {
     /// it.
     private boolean trySplit(PartContent given, @Nullable PartRequest erred) {
         var content = given.at(routed());
-        var ranking = rank(content);
+        var ranking = directors.rank(routed(), content.failed(), byResource);
         if (ranking == null) {
             return exchange.tryFallBack() && trySplit(content, null);
         }
-        var settings = routed().cluster().traces(routed().service());
-        var limits = new SplitLimits(settings.exportBytesMax(), settings.partBytesMax(), settings.gzip());
-        var allocator = exchange.client().allocator();
-        var resources = byResource ? new ResourceHash(headers.signal(), ranking.resourceAttributes()) : null;
-        var work = new ExportSplit(
-                resources,
-                format,
-                content.encoding(),
-                content.body().retain(),
-                limits,
-                ranking,
-                allocator,
-                queue.memory);
-        var split = new Split(content, ranking, limits, work, erred);
-        splits.add(split);
-        queue.firstStep(task(() -> advance(split)));
+        begin(splitter.divide(content, ranking, erred));
         return true;
     }
 
-    private PartDirectors.@Nullable Ranking rank(PartContent content) {
-        return directors.rank(routed(), content.failed(), byResource);
+    private void begin(Split split) {
+        if (split.content().count() == 0 && !isBeforeRouting(split)) {
+            split.work().leaveOut(accepted.of(split.content()));
+        }
+        splits.add(split);
+        queue.firstStep(task(() -> advance(split)));
+    }
+
+    /// Whether `split` divides by tenant, and its parts are then split among Directors.
+    private boolean isBeforeRouting(Split split) {
+        return split.tenants() != null && splitter.routing != ExportRouting.NONE;
     }
 
     private void advance(Split split) {
         try {
             if (headers.unsupported() != null) {
-                outcome.onUnreadable(RejectionCause.EXPORT_UNSUPPORTED, headers.unsupported());
-                sendUnsplit(split);
-            } else if (split.work.step()) {
-                sendParts(split, split.work.takeParts());
+                onUnreadable(split, RejectionCause.EXPORT_UNSUPPORTED, headers.unsupported());
+            } else if (split.work().step()) {
+                onSplit(split, split.work().takeParts());
             } else {
                 queue.inTurn(task(() -> advance(split)));
             }
         } catch (ExportRefused refused) {
-            // Only the sender's own body can be malformed or too large. Any failure to split a part
-            // again counts as a lack of memory.
-            var kind = split.content.isSendersBody() ? refused.kind() : ExportRefused.Kind.NO_MEMORY;
+            // Only content that was never read to its end can be malformed or too large. Any failure to split a
+            // part again counts as a lack of memory.
+            var content = split.content();
             var detail = String.valueOf(refused.getMessage());
-            if (kind == ExportRefused.Kind.MALFORMED) {
-                outcome.onUnreadable(RejectionCause.EXPORT_MALFORMED, detail);
-                sendUnsplit(split);
-            } else {
-                outcome.onUndelivered(
-                        kind == ExportRefused.Kind.TOO_LARGE
-                                ? RejectionCause.EXPORT_TOO_LARGE
-                                : RejectionCause.OVERLOADED,
-                        detail,
-                        null);
-                end(split).release(queue.memory);
+            switch (content.isSendersBody() || content.count() == 0 ? refused.kind() : ExportRefused.Kind.NO_MEMORY) {
+                case MALFORMED -> onUnreadable(split, RejectionCause.EXPORT_MALFORMED, detail);
+                case TOO_LARGE -> giveUp(split, RejectionCause.EXPORT_TOO_LARGE, detail);
+                case NO_MEMORY -> giveUp(split, RejectionCause.OVERLOADED, detail);
             }
+        }
+    }
+
+    private void giveUp(Split split, RejectionCause cause, String detail) {
+        outcome.onUndelivered(cause, detail, null);
+        end(split).release(memory);
+    }
+
+    private void onUnreadable(Split split, RejectionCause cause, String detail) {
+        if (split.tenants() != null && splitter.ownTenant() == null) {
+            giveUp(split, cause, detail);
+        } else {
+            outcome.onUnreadable(cause, detail);
+            sendUnsplit(split);
         }
     }
 
@@ -197,60 +226,111 @@ final class ExportDelivery {
     /// One bad record makes a Collector answer a whole part with an internal error. So if such a part was split
     /// into several, these go to the same Director again, and only a part that is not divided further moves to
     /// another Director.
-    private void sendParts(Split split, List<SplitPart> parts) {
-        var whole = split.work.whole();
-        if (whole == null && parts.isEmpty()) {
+    private void onSplit(Split split, List<SplitPart> parts) {
+        var whole = split.work().whole();
+        if (whole == null && parts.isEmpty() && !split.work().hasLeftOut()) {
             sendUnsplit(split);
             return;
         }
-        if (split.content.count() == 0) {
-            int items = whole != null
-                    ? whole.resources()
-                    : parts.stream().mapToInt(SplitPart::items).sum();
-            outcome.onSplit(items, Math.max(1, parts.size()));
-        }
-        if (whole != null) {
-            sendTo(split.ranking.director(whole.director()), end(split).counted(whole.resources()));
+        var erred = parts.size() > 1 ? split.erred() : null;
+        var source = erred == null ? split.content() : erred.content;
+        var contents = whole == null
+                ? parts.stream().map(part -> source.part(part, split.encoding())).toList()
+                : List.of(source.counted(whole.resources()));
+        if (source.count() == 0 && !tryTakeHeap(contents)) {
+            parts.forEach(part -> source.part(part, split.encoding()).release(memory));
+            giveUp(split, RejectionCause.OVERLOADED, "the memory for OTLP exports is used up");
             return;
         }
-        var encoding = split.limits.gzipParts() ? BodyEncoding.GZIP : BodyEncoding.IDENTITY;
-        var erred = parts.size() > 1 ? split.erred : null;
-        int first = requests.size();
-        for (var part : parts) {
-            var content = (erred == null ? split.content : erred.content).part(part, encoding);
-            var owner = erred == null ? split.ranking.director(part.director()) : erred.owner;
-            requests.add(new PartRequest(exchange, headers, content, owner));
+        var original = end(split);
+        if (whole == null) {
+            original.release(memory);
         }
-        end(split).release(queue.memory);
-        requests.subList(first, requests.size()).forEach(this::send);
+        onTenantsKnown(split);
+        for (int i = 0; i < contents.size(); i++) {
+            passOn(split, contents.get(i), whole == null ? parts.get(i).director() : whole.director(), erred);
+        }
+    }
+
+    private boolean tryTakeHeap(List<PartContent> contents) {
+        int bytes = contents.stream()
+                .mapToInt(content -> PART_HEAP_BYTES + Integer.BYTES * content.count())
+                .sum();
+        boolean granted = memory.heap().tryTake(bytes);
+        heapBytes += granted ? bytes : 0;
+        return granted;
+    }
+
+    private void onTenantsKnown(Split split) {
+        var tenants = split.tenants();
+        if (tenants != null) {
+            int strays = tenants.strays();
+            outcome.onSplitByTenant(
+                    splitter.ownTenant() == null ? new StrayResources(0, strays) : new StrayResources(strays, 0));
+        }
+    }
+
+    /// Takes over one result of `split`, and sends it, splits it further or rejects it.
+    ///
+    /// @param index the index of its Director or tenant
+    /// @param erred the request whose Director gets the result whatever `index` says; null for none
+    private void passOn(Split split, PartContent result, int index, @Nullable PartRequest erred) {
+        var tenants = split.tenants();
+        var content = tenants == null ? result : result.of(tenants.tenant(index));
+        if (tenants != null && content.tenant() == null) {
+            countRecords(content, records -> outcome.onWithoutTenant(content.count(), records, tenants.attributeName));
+        } else if (isBeforeRouting(split)) {
+            splitOrGiveUp(content.uncounted());
+        } else {
+            if (split.content().count() == 0) {
+                outcome.onSplit(content.count(), 1);
+            }
+            // Without routing, even a fallback that has a hash gets each tenant's part at any Director.
+            sendTo(erred != null ? erred.owner : tenants == null ? split.ranking().director(index) : null, content);
+        }
     }
 
     /// Ends a split and sends its content whole, since only a Director knows whether it takes a body in which
     /// the splitter finds nothing to route. The body goes to the Director of the spans without a trace id and
     /// of the resources without attributes, so that a trace or a resource in several such exports stays whole.
+    /// A relay's body has the relay's own tenant, and an empty one needs no Director if there is no such tenant.
     private void sendUnsplit(Split split) {
-        sendTo(split.ranking.director(split.ranking.directorOf(0, 0)), end(split));
+        var content = split.tenants() == null ? end(split) : end(split).of(splitter.ownTenant());
+        if (split.tenants() != null) {
+            outcome.onSplitByTenant(StrayResources.NONE);
+        }
+        if ((splitter.relay != null && content.tenant() == null)
+                || accepted.of(content).get(0)) {
+            content.release(memory);
+        } else {
+            sendTo(split.ranking().director(split.ranking().directorOf(0, 0)), content);
+        }
     }
 
     private void sendTo(@Nullable DirectorRuntimeState owner, PartContent content) {
-        send(add(new PartRequest(exchange, headers, content, owner)));
-    }
-
-    private PartRequest add(PartRequest request) {
-        requests.add(request);
-        return request;
+        send(new PartRequest(exchange, headers, content, owner));
     }
 
     /// Removes `split` and releases its work, and returns its content, which the caller then owns.
     private PartContent end(Split split) {
-        splits.removeIf(each -> each.work.equals(split.work));
-        split.work.release();
-        return split.content;
+        splits.remove(split);
+        split.work().release();
+        if (splits.isEmpty()) {
+            memory.endReservation();
+        }
+        return split.content();
+    }
+
+    private void send(PartRequest request) {
+        requests.add(request);
+        if (window.tryEnter(request)) {
+            write(request);
+        }
     }
 
     /// Sends a small part at once, and queues a large one for a turn, since writing a large part takes as long
     /// as a step of a split.
-    private void send(PartRequest request) {
+    private void write(PartRequest request) {
         if (request.content.body().readableBytes() > SMALL_PART_BYTES) {
             queue.inTurn(task(() -> sendNow(request)));
         } else {
@@ -260,13 +340,19 @@ final class ExportDelivery {
 
     private void sendNow(PartRequest request) {
         request.send(
-                directors.dispatcherFor(request.owner, count -> failures.add(request.owner, count)),
+                splitter.senderOf(request.content),
+                directors.dispatcherFor(
+                        request.owner, splitter.relay != null, count -> failures.add(request.owner, count)),
                 outcome.mayHaveRecords(),
                 ended -> queue.afterEvent(task(() -> onEnded(ended))));
     }
 
     private void onEnded(PartRequest request) {
-        if (byResource && throttled.tryAdd(request, startNanos, this::deadlineNanos)) {
+        var next = window.leave(request);
+        if (next != null) {
+            write(next);
+        }
+        if (byResource && throttled.tryAdd(request, startNanos, slow::deadlineNanos)) {
             requests.remove(request);
         } else {
             settle(request);
@@ -281,7 +367,7 @@ final class ExportDelivery {
             return;
         }
         outcome.onOfferedAgain(request);
-        send(add(request.next(request.content, request.offers + 1)));
+        send(request.next(request.content, request.offers + 1));
     }
 
     /// Handles the result of a request that has ended: records it in the outcome or tries again, and releases
@@ -291,18 +377,47 @@ final class ExportDelivery {
         var director = request.exchange().summary().director();
         boolean goesOn = false;
         switch (answer == null ? DirectorAnswer.Meaning.FAILED : answer.meaning()) {
-            case ACCEPTED -> {
-                request.content.failed().forEach(failures::countAgainst);
-                outcome.onAccepted(request.content, Objects.requireNonNull(answer), director);
-            }
+            case ACCEPTED -> onAccepted(request, Objects.requireNonNull(answer));
             case THROTTLED -> outcome.onThrottled(Objects.requireNonNull(answer), director);
-            case REFUSED -> goesOn = onRefused(request);
+            case REFUSED -> goesOn = tryHalve(request) || onRefused(request);
             case FAILED, ERROR -> goesOn = onFailed(request);
         }
         requests.remove(request);
         if (!goesOn) {
-            request.content.release(queue.memory);
+            countForTenant(request);
+            request.content.release(memory);
         }
+    }
+
+    private void onAccepted(PartRequest request, DirectorAnswer answer) {
+        var summary = request.exchange().summary();
+        request.content.failed().forEach(failures::countAgainst);
+        accepted.add(request.content);
+        long rejected = outcome.onAccepted(request.content, answer, summary.director());
+        if (rejected > 0) {
+            accepted.addRejected(rejected, outcome.reasons());
+            summary.setExportCounts(new WholeExportCounts(rejected));
+        }
+    }
+
+    /// Counts the last request for a part of a relay's export as a request of the part's tenant.
+    private void countForTenant(PartRequest request) {
+        if (splitter.relay != null && request.isStarted()) {
+            exchange.stages().recorder().onTenantPart(request.exchange().summary(), exchange.summary());
+        }
+    }
+
+    /// Begins to split a part that its Director has found too large into pieces for that Director, and returns
+    /// true. Returns false after any other refusal, and if the part cannot become smaller.
+    private boolean tryHalve(PartRequest request) {
+        var answer = Objects.requireNonNull(request.answer());
+        if (!answer.isTooLarge() || !request.content.canShrink() || halvings == HALVINGS_MAX) {
+            return false;
+        }
+        halvings++;
+        outcome.onOfferedAgain(request);
+        begin(splitter.halve(request));
+        return true;
     }
 
     /// Records that a Director has refused a part for good. For a part with resources, it first begins to count
@@ -312,19 +427,26 @@ final class ExportDelivery {
             outcome.onRefused(request, request.content.count());
             return false;
         }
-        var part = new RefusedPart(request, headers, queue.memory);
-        refusedParts.add(part);
-        queue.firstStep(task(() -> count(part)));
+        countForTenant(request);
+        countRecords(request.content, records -> outcome.onRefused(request, records));
         return true;
     }
 
-    private void count(RefusedPart part) {
+    /// Takes over `content`, and passes the number of its records to `done` in a later task.
+    private void countRecords(PartContent content, IntConsumer done) {
+        var part = new RefusedPart(content, headers, exchange.client().allocator(), memory);
+        refusedParts.add(part);
+        queue.firstStep(task(() -> count(part, done)));
+    }
+
+    private void count(RefusedPart part, IntConsumer done) {
         if (part.step()) {
-            outcome.onRefused(part.request, part.records());
+            done.accept(part.records());
             refusedParts.remove(part);
             part.release();
+            memory.endReservation();
         } else {
-            queue.inTurn(task(() -> count(part)));
+            queue.inTurn(task(() -> count(part, done)));
         }
     }
 
@@ -344,7 +466,7 @@ final class ExportDelivery {
         var detail =
                 answer == null ? Objects.requireNonNullElse(summary.detail(), cause.code()) : outcome.describe(answer);
         if (goesOn) {
-            outcome.onSentAgain(Objects.requireNonNull(request.owner), detail);
+            outcome.onSentAgain(request.owner == null ? summary.director() : request.owner, detail);
         } else {
             outcome.onUndelivered(cause, detail, summary.director());
         }
@@ -355,7 +477,7 @@ final class ExportDelivery {
         var summary = request.exchange().summary();
         var failure = summary.failure();
         var owner = request.owner;
-        if (owner == null || failure == ResponseFailure.DEADLINE_PASSED || !concernsDirector(summary.cause())) {
+        if (failure == ResponseFailure.DEADLINE_PASSED || !concernsDirector(summary.cause())) {
             return false;
         }
         // A Director that has only closed a connection or left the request unprocessed gets a second
@@ -364,8 +486,15 @@ final class ExportDelivery {
                 && (failure.isUnprocessed() || failure == ResponseFailure.STALE_CONNECTION)
                 && !request.content.repeated()
                 && request.content.at(routed()).atFallback() == request.content.atFallback()) {
-            send(add(request.next(request.content.again(), request.offers)));
+            send(request.next(request.content.again(), request.offers));
             return true;
+        }
+        if (owner == null) {
+            // Like any other request, the part has tried the other Directors, and moves on only if none has got it.
+            return !request.wasSent()
+                    && !request.content.atFallback()
+                    && (routed().fallbackFrom() != null || exchange.tryFallBack())
+                    && trySplit(request.content, null);
         }
         var content = request.content.without(List.of(owner), request.wasSent()).without(request.alsoSlow, false);
         var answer = request.answer();
@@ -391,59 +520,31 @@ final class ExportDelivery {
                 .toList();
     }
 
-    /// Offers the throttled parts again whose wait is over, and tries to move overdue parts away from a
-    /// Director that has lately accepted no parts at all. A health check that only connects does not notice a
-    /// hung Director, for which every export would wait until its sender repeats it to all Directors.
+    /// Notes that the sender may have left, and so may repeat the export while this attempt goes on.
+    void onSenderLeft() {
+        senderLeft = true;
+        accepted.remember();
+    }
+
+    /// Ends the export if its sender has given up. Otherwise offers the throttled parts again whose wait is over,
+    /// and moves overdue parts.
     void checkDeadlines(long now) {
+        if (senderLeft && now - completeNanos >= ORPHAN_NANOS_MAX) {
+            queue.afterEvent(task(() -> {
+                orphaned = true;
+                exchange.reject(RejectionCause.DIRECTOR_TIMEOUT, "no response, and the sender has left");
+            }));
+            return;
+        }
         if (throttled.hasDue(now)) {
             queue.afterEvent(task(() -> throttled.takeDue(now).forEach(this::offerAgain)));
         }
         for (var request : requests) {
-            var owner = request.owner;
-            if (owner == null || !request.isInFlight()) {
-                continue;
-            }
-            exchange.summary().setDirector(request.exchange().director());
-            long waited = now - request.startedNanos;
-            if (waited >= PATIENCE_NANOS_MIN && request.content.broken() == 0) {
-                long patience = patienceNanos();
-                if (waited >= patience && !owner.hasTakenSpansSince(now - patience)) {
-                    moveToFasterDirectors(request, owner, patience);
-                }
+            if (request.isInFlight()) {
+                exchange.summary().setDirector(request.exchange().director());
+                slow.check(request, now);
             }
         }
-    }
-
-    /// Times out a request that waits for the slow `owner`, so that its content moves, if another Director does
-    /// better; otherwise marks the request as overdue. All Directors can be slow together, and a move would
-    /// then only repeat the part.
-    ///
-    /// A Director does better if it has accepted a part in less than `patienceNanos` since the request began.
-    /// Once a sender has given up waiting for `owner`, any Director for which that has not happened does
-    /// better, even an idle one.
-    private void moveToFasterDirectors(PartRequest request, DirectorRuntimeState owner, long patienceNanos) {
-        var ranking = rank(request.content.without(List.of(owner), true));
-        var others = ranking == null ? List.<DirectorRuntimeState>of() : ranking.directors();
-        var slow = others.stream()
-                .filter(other -> owner.leavesSpansUnanswered()
-                        ? other.leavesSpansUnanswered()
-                        : !other.hasTakenSpansSince(request.startedNanos, patienceNanos))
-                .toList();
-        request.overdue = slow.size() == others.size();
-        if (!request.overdue) {
-            request.alsoSlow = slow;
-            request.exchange().onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
-        }
-    }
-
-    private long patienceNanos() {
-        return Math.clamp(deadlineNanos() / 2, PATIENCE_NANOS_MIN, PATIENCE_NANOS_MAX);
-    }
-
-    private long deadlineNanos() {
-        return Math.min(
-                GrpcFields.timeoutNanos(exchange.requestHead()),
-                directors.timeouts().response().toNanos());
     }
 
     int responseBytes() {
@@ -454,21 +555,29 @@ final class ExportDelivery {
     /// the summary of the exchange.
     void release() {
         released = true;
-        List.copyOf(splits).forEach(split -> end(split).release(queue.memory));
-        boolean timedOut = exchange.summary().cause() == RejectionCause.DIRECTOR_TIMEOUT;
+        accepted.remember();
+        List.copyOf(splits).forEach(split -> end(split).release(memory));
         for (var request : requests) {
+            // A sender's impatience counts only against a Director from which parts cannot move, and only if other
+            // parts were answered in time.
+            boolean timedOut = exchange.summary().cause() == RejectionCause.DIRECTOR_TIMEOUT
+                    && (!orphaned || (request.owner == null && outcome.hasAcceptedParts()));
             if (request.abandon(timedOut)) {
                 outcome.onPossiblyDuplicated(request.content.count());
             }
             if (timedOut) {
                 failures.countAgainst(request.owner);
             }
-            request.content.release(queue.memory);
+            countForTenant(request);
+            request.content.release(memory);
         }
         requests.clear();
-        throttled.takeAll().forEach(request -> request.content.release(queue.memory));
+        throttled.takeAll().forEach(request -> request.content.release(memory));
         refusedParts.forEach(RefusedPart::release);
         refusedParts.clear();
+        memory.endReservation();
+        memory.heap().release(heapBytes);
+        heapBytes = 0;
         exchange.summary().setExportCounts(outcome.counts());
     }
 }

@@ -25,15 +25,17 @@ record ExportHeaders(
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
 
-    /// Returns the signal of an OTLP export. Returns null for any other request, and if the cluster does not split
-    /// that signal.
+    /// Returns the signal of an OTLP export. Returns null for any other request, and if the export is split
+    /// neither by its cluster nor by its token.
     static @Nullable OtlpSignal signalOf(AuthenticatedExchange exchange, HttpHead request) {
         var balancing = exchange.routed().cluster().balancing();
-        if (!balancing.splitsExports()) {
+        if (!balancing.splitsExports() && !exchange.isOfRelay()) {
             return null;
         }
         var signal = ExportPaths.signalOf(request, PathRewrite.of(exchange, request));
-        return balancing.splitsResources() || signal == OtlpSignal.TRACES ? signal : null;
+        return signal != null && (exchange.isOfRelay() || ExportRouting.of(balancing, signal) != ExportRouting.NONE)
+                ? signal
+                : null;
     }
 
     static ExportHeaders of(OtlpSignal signal, HttpHead head) {

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.ExportCounts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.ResourceCounts;
 import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.exchange.StrayResources;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.data.relay.exportsplit.ExportResponses;
@@ -34,6 +35,10 @@ final class ExportOutcome {
     private String lastRetry = "";
     private int responseBytes;
     private boolean answeredFinally;
+    private boolean isRepeat;
+    /// The stray resources of a relay's export; null unless the export was split by tenant.
+    private @Nullable StrayResources strays;
+
     /// Whether a Director has accepted the sender's unchanged body, so that the Director's answer can be
     /// relayed to the sender as it is.
     private boolean acceptedWhole;
@@ -63,8 +68,27 @@ final class ExportOutcome {
     }
 
     void onSplit(int itemCount, int partCount) {
-        items = itemCount;
-        parts = partCount;
+        items += itemCount;
+        parts += partCount;
+    }
+
+    /// Records that Directors have accepted some of the export before its sender repeated it.
+    void onRepeat(RefusedExports.Accepted earlier) {
+        isRepeat = true;
+        responses.addRejected(earlier.rejectedRecords(), earlier.message());
+    }
+
+    /// Records the end of a split by tenant, from which on the parts count for the tenants in place of the export.
+    void onSplitByTenant(StrayResources found) {
+        strays = found;
+        exchange.summary().setStrayResources(StrayResources.NONE);
+    }
+
+    /// Records that the gateway rejects so many `resources` with so many `records`, as they have no tenant.
+    void onWithoutTenant(int resources, int records, String attribute) {
+        items += byResource ? resources : records;
+        rejected += byResource ? resources : records;
+        responses.addRejected(records, attribute + ": missing or not allowed (expected: one of the token's tenants)");
     }
 
     void onUnreadable(RejectionCause cause, String detail) {
@@ -85,7 +109,8 @@ final class ExportOutcome {
         return undelivered != null;
     }
 
-    void onAccepted(PartContent content, DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
+    /// Records that a Director has accepted `content`, and returns how many records it has rejected in its answer.
+    long onAccepted(PartContent content, DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
         int count = content.count();
         acceptedWhole = content.isSendersBody();
         long before = responses.rejectedSpans();
@@ -105,6 +130,12 @@ final class ExportOutcome {
                     RejectionCause.DIRECTOR_RESET,
                     "answered with partial_success" + quote(responses.message()));
         }
+        return refused;
+    }
+
+    /// Returns the reasons for the records that are rejected so far.
+    String reasons() {
+        return responses.message();
     }
 
     /// Records that a Director has refused the part of `request` for good.
@@ -148,9 +179,9 @@ final class ExportOutcome {
         }
     }
 
-    void onSentAgain(DirectorRuntimeState failed, String reason) {
+    void onSentAgain(@Nullable DirectorRuntimeState failed, String reason) {
         exchange.summary().countRetry();
-        lastRetry = "; sent again after " + failed.name() + ": " + reason;
+        lastRetry = "; sent again after " + (failed == null ? "a Director" : failed.name()) + ": " + reason;
     }
 
     void onOfferedAgain(PartRequest throttled) {
@@ -174,7 +205,12 @@ final class ExportOutcome {
         var unit = !byResource ? " spans in " : items == 1 ? " resource in " : " resources in ";
         var split = items + unit + parts + (parts == 1 ? " part" : " parts");
         if (problem == null) {
-            summary.setDetail((unreadable == null ? split : "not split: " + unreadable.detail) + lastRetry);
+            var reasons = responses.rejectedSpans() == 0
+                    ? ""
+                    : ", " + responses.rejectedSpans() + " records rejected" + quote(responses.message());
+            var repeat = isRepeat ? "; the rest was accepted before" : "";
+            summary.setDetail(
+                    (unreadable == null ? split : "not split: " + unreadable.detail) + reasons + repeat + lastRetry);
         } else {
             summary.setDirector(problem.director);
             if (problem.answer != null) {
@@ -187,6 +223,9 @@ final class ExportOutcome {
                     ? responses.rejectedSpans() + " records rejected: "
                     : (items - delivered) + " not taken: ";
             summary.setDetail(parts == 0 ? problem.detail : split + ", " + missing + problem.detail);
+        }
+        if (strays != null && undelivered == null) {
+            summary.setStrayResources(strays);
         }
         var answer = answer();
         if (answer == null) {
@@ -204,7 +243,7 @@ final class ExportOutcome {
         if (undelivered != null) {
             return undelivered.answer;
         }
-        if (accepted == null && refusal != null) {
+        if (accepted == null && refusal != null && !isRepeat) {
             // The sender learns the real reason, such as a wrong path or credential.
             return refusal.answer;
         }
@@ -218,8 +257,8 @@ final class ExportOutcome {
     }
 
     /// Returns how many items of the export were delivered, rejected or not delivered, and how many duplicates
-    /// are possible. A sender without a final answer repeats the whole export, so the delivered parts then
-    /// count as possible duplicates too.
+    /// are possible. A sender without a final answer repeats the whole export, perhaps at another gateway, so
+    /// the delivered parts then count as possible duplicates too.
     ExportCounts counts() {
         if (byResource) {
             return answeredFinally

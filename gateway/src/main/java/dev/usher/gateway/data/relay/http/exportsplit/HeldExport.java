@@ -16,6 +16,8 @@ import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /// Takes the body of an OTLP export in place of a Director, and hands it to an [ExportDelivery] when it is complete.
 /// Nothing is sent before that. *Confined to one event loop.*
@@ -37,6 +39,12 @@ public final class HeldExport implements DirectorStream {
     private final ExportDelivery delivery;
     private final MemoryAllowance memory;
 
+    /// Two checksums of the body, by which a repeat of the export is recognised. Together they have 64 bits, and
+    /// cost far less than a digest.
+    private final CRC32 firstChecksum = new CRC32();
+
+    private final CRC32C secondChecksum = new CRC32C();
+
     private final int bodyBytesMax;
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
     private boolean collecting = true;
@@ -52,17 +60,26 @@ public final class HeldExport implements DirectorStream {
         this.bodyBytesMax = settings().exportBytesMax() + (exchange.requestHead().isGrpc ? GRPC_PREFIX_BYTES : 0);
     }
 
-    /// Whether the request is an OTLP export of a signal that its cluster splits.
+    /// Whether the request is an OTLP export that is split, for its cluster or for its token.
     public static boolean isExport(AuthenticatedExchange exchange, HttpHead request) {
         return ExportHeaders.signalOf(exchange, request) != null;
+    }
+
+    /// Whether the request is a relay's export, and not one of its parts.
+    public static boolean isSplitByTenant(HttpExchange exchange) {
+        return exchange.authenticated().isOfRelay()
+                && !(exchange.client() instanceof PartRequest)
+                && isExport(exchange.authenticated(), exchange.requestHead());
     }
 
     /// Takes over an export that waits for a Director, or rejects it if its head shows that it is too large.
     public static void start(HttpExchange exchange, PartDirectors directors, SplitQueue queue) {
         var head = exchange.requestHead();
         var signal = Objects.requireNonNull(ExportHeaders.signalOf(exchange.authenticated(), head));
-        var export = new HeldExport(
-                exchange, new ExportDelivery(exchange, ExportHeaders.of(signal, head), directors, queue), queue.memory);
+        var cluster = exchange.authenticated().routed().cluster().name();
+        var memory = queue.newAccount(directors.hasSeveralClusters() ? cluster : null);
+        var delivery = new ExportDelivery(exchange, ExportHeaders.of(signal, head), directors, queue, memory);
+        var export = new HeldExport(exchange, delivery, memory);
         if (head.contentLength > export.bodyBytesMax) {
             exchange.reject(RejectionCause.EXPORT_TOO_LARGE, export.sizeProblem());
         } else {
@@ -91,6 +108,9 @@ public final class HeldExport implements DirectorStream {
     public void write(ByteBuf in, int count) {
         if (collecting && (body.writableBytes() >= count || grow(in, count))) {
             body.writeBytes(in, count);
+            var added = body.nioBuffer(body.writerIndex() - count, count);
+            firstChecksum.update(added.duplicate());
+            secondChecksum.update(added);
         } else {
             in.skipBytes(count);
         }
@@ -110,7 +130,7 @@ public final class HeldExport implements DirectorStream {
         int capacity = (int) Math.min(wanted, bodyBytesMax);
         try {
             long whenSplit = SplitLimits.memoryFor(
-                    Math.clamp(announced, needed, bodyBytesMax), settings().gzip());
+                    Math.clamp(announced, needed, bodyBytesMax), settings().gzipsParts(false));
             ExportRefused.requireFit(Math.max(whenSplit, (long) body.capacity() + capacity), memory);
         } catch (ExportRefused refused) {
             return refuse(RejectionCause.EXPORT_TOO_LARGE, String.valueOf(refused.getMessage()));
@@ -155,7 +175,7 @@ public final class HeldExport implements DirectorStream {
             collecting = false;
             var whole = body;
             body = Unpooled.EMPTY_BUFFER;
-            delivery.start(whole);
+            delivery.start(whole, firstChecksum.getValue() << Integer.SIZE | secondChecksum.getValue());
         }
     }
 
@@ -168,6 +188,11 @@ public final class HeldExport implements DirectorStream {
     @Override
     public List<HttpExchange> parts() {
         return delivery.exchangesInFlight();
+    }
+
+    @Override
+    public void onSenderLeft() {
+        delivery.onSenderLeft();
     }
 
     @Override

@@ -39,7 +39,12 @@ public interface PartDirectors {
     ///
     /// @param onFailure is called when the Director fails, with the action that counts the failure towards the
     ///     Director's ejection
-    RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner, Consumer<Runnable> onFailure);
+    /// @param ofTenant whether the part counts as a request of its own for its tenant's fair share
+    RequestDispatcher dispatcherFor(
+            @Nullable DirectorRuntimeState owner, boolean ofTenant, Consumer<Runnable> onFailure);
+
+    /// Whether the gateway has more than one cluster.
+    boolean hasSeveralClusters();
 
     ListenerTimeouts timeouts();
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exportsplit;
 
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.exportsplit.BodyEncoding;
@@ -56,6 +57,7 @@ final class PartRequest extends OwnRequest {
     List<DirectorRuntimeState> alsoSlow = List.of();
     private final HttpExchange export;
     private final ExportHeaders headers;
+    private final int bodyBytes;
     private boolean started;
     private boolean connected;
     private @Nullable HttpHead responseHead;
@@ -71,6 +73,7 @@ final class PartRequest extends OwnRequest {
         this.headers = headers;
         this.content = content;
         this.owner = owner;
+        this.bodyBytes = content.body().readableBytes();
     }
 
     /// Returns a new, unsent request for the same Director, with the given content and count of offers.
@@ -85,7 +88,11 @@ final class PartRequest extends OwnRequest {
     /// @param mayHaveRecords whether the export may hold records, so that an acceptance is noted in the
     ///     Director's state
     /// @param done called once when the request has ended, which may be during this call
-    void send(RequestDispatcher dispatcher, boolean mayHaveRecords, Consumer<PartRequest> done) {
+    void send(
+            AuthenticatedExchange sender,
+            RequestDispatcher dispatcher,
+            boolean mayHaveRecords,
+            Consumer<PartRequest> done) {
         var head = create(export.requestHead(), dispatcher, _ -> {
                     if (mayHaveRecords) {
                         recordSpansTaken();
@@ -99,7 +106,7 @@ final class PartRequest extends OwnRequest {
                 head.withheld[i] |= head.nameIs(i, withheld.get(name));
             }
         }
-        int bytes = content.body().readableBytes();
+        int bytes = bodyBytes;
         if (!head.isGrpc || head.contentLength != HttpHead.NO_LENGTH) {
             head.chunked = false;
             head.contentLength = bytes;
@@ -110,7 +117,16 @@ final class PartRequest extends OwnRequest {
         head.encoded = null;
         started = true;
         startedNanos = export.eventNanos();
-        start(export.authenticated(), bytes);
+        start(sender, bytes);
+    }
+
+    boolean isStarted() {
+        return started;
+    }
+
+    @Override
+    public long receivedBytes() {
+        return bodyBytes;
     }
 
     boolean isInFlight() {
@@ -156,12 +172,15 @@ final class PartRequest extends OwnRequest {
 
     /// Stores the complete answer, and returns why it counts as a failure of the Director, or null if it does
     /// not. An ejection moves the Director's traces or resources, so only the kinds of answer count that also
-    /// move a part. `usual` is ignored.
+    /// move a part. A part that any Director may get is judged as `usual`, like any other request.
     @Override
     public @Nullable String failureOfDirector(@Nullable String usual) {
         answer = completeAnswer(exchange().summary());
         if (answer == null) {
             return "answered without a gRPC status";
+        }
+        if (owner == null) {
+            return usual;
         }
         return switch (answer.meaning()) {
             case FAILED, ERROR -> answer.describe();

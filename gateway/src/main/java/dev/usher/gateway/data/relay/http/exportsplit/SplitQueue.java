@@ -1,9 +1,11 @@
 package dev.usher.gateway.data.relay.http.exportsplit;
 
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.relay.exportsplit.MemoryAllowance;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Schedules the work of splitting the OTLP exports of one event loop, and holds their memory allowance. Of all
 /// exports that need several steps, only one step runs in each round of the event loop, so that other requests
@@ -11,14 +13,26 @@ import java.util.concurrent.TimeUnit;
 public final class SplitQueue {
     private static final int FIRST_STEPS_MAX = 4;
 
-    final MemoryAllowance memory;
+    final RefusedExports refused;
+    private final MemoryAllowance memory;
+    private final ClusterExportBytes clusters;
     private final EventLoop eventLoop;
     private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
     private int firstSteps;
 
-    public SplitQueue(EventLoop eventLoop, MemoryAllowance memory) {
+    public SplitQueue(
+            EventLoop eventLoop, MemoryAllowance memory, ClusterExportBytes clusters, RefusedExports refused) {
         this.eventLoop = eventLoop;
         this.memory = memory;
+        this.clusters = clusters;
+        this.refused = refused;
+    }
+
+    /// Returns the account of a new export.
+    ///
+    /// @param cluster the export's cluster; null if the gateway has no other
+    ExportAccount newAccount(@Nullable ClusterName cluster) {
+        return new ExportAccount(memory, clusters, cluster);
     }
 
     /// Runs `task` after the current event, whose handlers do not expect an exchange to begin or end.

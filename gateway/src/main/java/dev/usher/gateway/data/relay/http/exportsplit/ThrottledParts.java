@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// The throttled parts of one export, which wait to be offered to their Directors again. If the sender repeated the
-/// export instead, the other Directors would get their parts twice, and count delta metrics twice.
+/// export instead, it might do so at another gateway, and the other Directors would count delta metrics twice.
 /// *Confined to one event loop.*
 final class ThrottledParts {
     private static final int OFFERS_MAX = 3;

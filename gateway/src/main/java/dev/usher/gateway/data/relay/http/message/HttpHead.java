@@ -410,7 +410,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         return RequestOverrides.inFields(this) || RequestOverrides.inQuery(bytes, pathEnd, queryEnd);
     }
 
-    /// Whether the normalised path ends with `suffix`, or with that and a slash.
+    @Override
     public boolean pathEndsWith(String suffix) {
         var normal = normalisedPath();
         var path = normal == null ? bytes : normal;

@@ -30,6 +30,9 @@ public record PathRewrite(
         if ((prefix == null && stripped == null && query.isEmpty()) || request.callsGrpcMethod()) {
             return null;
         }
+        if (exchange.awaitsTenants(request)) {
+            return of(exchange.withAnyTenant(), request);
+        }
         // `OPTIONS *` asks about the whole server, which here is the prefix.
         int strippedBytes = request.pathStartsWith("*") ? 1 : 0;
         return new PathRewrite(

@@ -22,7 +22,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallHeapIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final int DELIVERIES = 20;
 
     private final Samplers samplers = new Samplers(3);
     private final int port = new LocalPorts().findFree();
@@ -70,6 +74,43 @@ class SmallHeapIT {
             assertThat(post(export(39), "identity").join()).isEqualTo(200);
             assertThat(gateway.output()).containsOnlyOnce("traces.export_size").contains("64MiB", "39MiB");
         }
+    }
+
+    /// The work is compared by CPU time, which other programs on the machine do not change.
+    @Test
+    void twentySendersOfLargeExportsGetNearlyAsMuchDoneAsOne() throws IOException {
+        var body = ExportBodies.gzip(export(16));
+        try (var gateway = start("-XX:MaxDirectMemorySize=192m")) {
+            cpuOfDeliveries(gateway, body, 1);
+
+            var alone = cpuOfDeliveries(gateway, body, 1);
+            var together = cpuOfDeliveries(gateway, body, 20);
+
+            assertThat(together).isLessThan(alone.multipliedBy(4).dividedBy(3));
+        }
+    }
+
+    /// Returns the gateway's CPU time for each delivered export, while so many senders post `body` again and again,
+    /// and wait for a second after a refusal.
+    private Duration cpuOfDeliveries(JavaProcess gateway, byte[] body, int senders) {
+        var process = ProcessHandle.of(gateway.pid()).orElseThrow();
+        var before = process.info().totalCpuDuration().orElseThrow();
+        var delivered = new AtomicInteger();
+        Stream.generate(() -> send(body, delivered, 100)).limit(senders).toList().forEach(CompletableFuture::join);
+        assertThat(delivered).hasValueGreaterThanOrEqualTo(DELIVERIES);
+        return process.info().totalCpuDuration().orElseThrow().minus(before).dividedBy(delivered.get());
+    }
+
+    private CompletableFuture<?> send(byte[] body, AtomicInteger delivered, int attempts) {
+        if (attempts == 0 || delivered.get() >= DELIVERIES) {
+            return CompletableFuture.completedFuture(0);
+        }
+        return post(body, "gzip").thenCompose(status -> {
+            samplers.forget();
+            delivered.addAndGet(status == 200 ? 1 : 0);
+            var pause = CompletableFuture.delayedExecutor(status == 200 ? 0 : 1, TimeUnit.SECONDS);
+            return CompletableFuture.runAsync(() -> {}, pause).thenCompose(_ -> send(body, delivered, attempts - 1));
+        });
     }
 
     /// Messages of protobuf that follow each other are one message.
