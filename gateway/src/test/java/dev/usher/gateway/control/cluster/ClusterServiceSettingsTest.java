@@ -103,7 +103,7 @@ class ClusterServiceSettingsTest {
         assertThat(refused(update(new JsonObject().put("path_prefix", "/{tenant}"))))
                 .singleElement()
                 .asString()
-                .contains("listener in sends OTLP", "expected: a fixed path");
+                .contains("listener in sends OTLP", "or a fixed path");
     }
 
     @Test

@@ -5,16 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.listener.CertificateField;
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.Sockets;
+import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -142,12 +151,86 @@ class SyslogTenantsIT {
         }
     }
 
-    private TestGateway start(String protocol) {
+    @Test
+    void messagesThatWaitForATenantTakeItFromTheirCertificate() throws IOException {
+        var authority = new TestCertificates();
+        var own = authority.issue(folder, "gateway", "localhost");
+        var tls = ", tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s}"
+                .formatted(own.certificate(), own.key(), Files.writeString(folder.resolve("ca"), authority.caPem()));
+        var sockets = authority.serverContext(authority.issue(folder, "fw,OU=net")).getSocketFactory();
+        try (var gateway = start(TCP + tls);
+                var device = sockets.createSocket("127.0.0.1", gateway.port())) {
+            Sockets.write(device, "early\n");
+            ConnectionFaults.await("it is spooled", () -> gateway.ledger().spooled() == 1);
+
+            gateway.changeListener(listener -> new ListenerPolicy(
+                    listener.name(),
+                    listener.table(),
+                    null,
+                    List.of(),
+                    listener.trustedProxies(),
+                    listener.tokenRequirement(),
+                    Map.of(),
+                    DirectorProtocol.OTLP_HTTP,
+                    true,
+                    new SenderAttributes(Map.of("tenant", CertificateField.OU), Map.of())));
+
+            awaitStored(1);
+            assertThat(store.tenantsAndTexts()).containsExactly("net early");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TCP, UDP})
+    void aCopyHasTheTenantOfItsDevice(String protocol) throws IOException {
+        try (var first = new OtlpLogReceiver();
+                var gateway = TestGatewayOptions.with()
+                        .listener(protocol + ", director_protocol: otlp_http, spool: off, target: {cluster: eu-west,"
+                                + " service: http, copy_to: {cluster: second, service: http}}")
+                        .clusters("""
+                                [{name: eu-west, type: pool,
+                                  directors: [{name: a, address: 127.0.0.1, services: {http: %d}}]},
+                                 {name: second, type: pool,
+                                  directors: [{name: b, address: 127.0.0.1, services: {http: %d}}]}]
+                                """.formatted(first.port(), store.port()).replace("\n", ""))
+                        .start()) {
+            gateway.publish(snapshot -> withTenantsAt(new ClusterName("second"), snapshot));
+            register(gateway, Map.of(1, "net", 2, "pay"));
+
+            send(gateway, protocol, 1, "one");
+            send(gateway, protocol, 2, "two");
+
+            awaitStored(2);
+            assertThat(store.tenantsAndTexts()).containsExactlyInAnyOrder("net one", "pay two");
+        }
+    }
+
+    /// Makes a cluster take its tenants from attributes, which a file without a store does not allow for Devices.
+    private static ConfigurationSnapshot withTenantsAt(ClusterName name, ConfigurationSnapshot snapshot) {
+        var clusters = new HashMap<>(snapshot.clusters());
+        clusters.computeIfPresent(name, (_, old) -> new Cluster(
+                name,
+                true,
+                old.directors(),
+                null,
+                false,
+                old.tokens(),
+                List.of(),
+                old.policies(),
+                Map.of(SampleClusters.HTTP, serviceWithTenants())));
+        return new ConfigurationSnapshot(snapshot.version() + 1, snapshot.listeners(), clusters);
+    }
+
+    private static Cluster.Service serviceWithTenants() {
         var headers =
                 new HeaderSettings(Map.of("X-Scope-OrgID", new HeaderSource.Attribute("tenant")), List.of(), false);
+        return new Cluster.Service(ServiceSettings.Protocol.AUTO, null, ServiceHeaders.of(headers));
+    }
+
+    private TestGateway start(String protocol) {
         return TestGatewayOptions.with()
                 .director("a", store.port())
-                .service(new Cluster.Service(ServiceSettings.Protocol.AUTO, null, ServiceHeaders.of(headers)))
+                .service(serviceWithTenants())
                 .listener(protocol + ", director_protocol: otlp_http, spool: {}")
                 .eventLoops(2)
                 .dataDir(folder)
