@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,28 @@ class ConsoleTokensIT extends BrowserTestCase {
         form.confirm("Extend token");
         assertThat(form.row("office")).containsText("Does not expire");
         assertThat(form.button("Extend office")).hasCount(0);
+    }
+
+    @Test
+    void aRelaysTokenOfTwoClustersIsEditedAtTheSecond() {
+        for (var name : List.of("logs", "metrics")) {
+            api().post(
+                    "/clusters",
+                    "{\"name\": \"" + name + "\", \"type\": \"pool\", \"directors\": [\"127.0.0.1:1\"]}");
+        }
+        api().post("/clusters/logs/tokens", """
+                {"name": "relay", "tenant_from": "ns", "tenants": ["shop"], "also_in": ["metrics"]}""");
+        var form = new FormPage(open("/clusters/metrics/access"));
+
+        form.click("Edit relay");
+        form.fill("Allowed tenants", "");
+        form.click("Save");
+        form.assertError("Allowed tenants", "ns may name");
+        form.fill("Allowed tenants", "shop, team-*");
+        form.confirm("Save");
+
+        assertThat(form.row("relay")).containsText("Tenant from ns: shop, team-*");
+        assertThat(form.row("relay")).containsText("In the clusters logs");
     }
 
     @Test

@@ -383,10 +383,10 @@ final class HypotheticalRun {
         }
         if (cause == null && authenticated != null && request instanceof HttpHead head) {
             var rewrite = PathRewrite.of(authenticated, head);
-            record.directorPath(
-                    rewrite == null
-                            ? null
-                            : rewrite.apply(head.path()) + (rewrite.query().isEmpty() ? "" : "?" + rewrite.arguments()));
+            if (rewrite != null) {
+                var query = rewrite.query().isEmpty() ? "" : "?" + rewrite.arguments();
+                record.directorPath(rewrite.apply(head.path()) + query);
+            }
         }
         return record.build(cause, detail);
     }

@@ -267,7 +267,10 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     /// Whether the exports of Devices would lack a tenant. No Director is selected then, so their messages wait.
     private boolean lacksTenantAt(Cluster cluster) {
-        return exportsOtlp && cluster.service(routed().service()).lacksTenant(attributes());
+        // A fallback takes over the query of the first service, which may need further attributes.
+        return exportsOtlp
+                && (cluster.service(routed().service()).lacksTenant(attributes())
+                        || routed().headers().query().missingAttribute(attributes()) != null);
     }
 
     @Override

@@ -55,8 +55,8 @@ record SqlTokenDifference(List<TokenRow> unchanged, List<String> otherIds) {
                 : token.listeners().stream().sorted().map(ListenerName::value).toList();
         return token.cluster() + " " + token.name() + " " + token.digest() + " " + token.createdEpochMillis() + " "
                 + token.expiresEpochMillis() + " " + token.revokedEpochMillis() + " " + json(listeners) + " "
-                + json(TokenSourcesColumn.itemsOf(token)) + " " + token.attributesJson() + " " + token.bytesPerSecond() + " "
-                + token.replacedBy() + " "
+                + json(TokenSourcesColumn.itemsOf(token)) + " " + token.attributesJson() + " "
+                + token.bytesPerSecond() + " " + token.replacedBy() + " "
                 + json(token.alsoIn().stream().map(ClusterName::value).toList());
     }
 

@@ -70,6 +70,25 @@ class ServiceQueryIT {
     }
 
     @Test
+    void eachPartOfARelaysExportHasTheArgumentOfItsTenant() {
+        var resource = """
+                {"resource": {"attributes": [{"key": "ns", "value": {"stringValue": "%s"}}]},
+                 "scopeMetrics": [{"metrics": [{"name": "m", "gauge": {"dataPoints": [{"asInt": "1"}]}}]}]}""";
+        var export = "{\"resourceMetrics\": [" + resource.formatted("shop") + ", " + resource.formatted("pay") + "]}";
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port())) {
+
+            send(gateway.port(), "relay", "/v1/metrics?extra_label=team=bank", export);
+
+            assertThat(director.received())
+                    .extracting(each -> each.line())
+                    .containsExactlyInAnyOrder(
+                            "POST /v1/metrics?extra_label=team%3Dshop HTTP/1.1",
+                            "POST /v1/metrics?extra_label=team%3Dpay HTTP/1.1");
+        }
+    }
+
+    @Test
     @Tag("soak")
     void inVictoriaMetricsATeamNeitherWritesNorReadsTheSeriesOfAnother(@TempDir Path folder) throws IOException {
         int store = new LocalPorts().findFree();
@@ -108,6 +127,7 @@ class ServiceQueryIT {
                 token("shop", "{tenant: shop}"),
                 token("pay", "{tenant: pay}"),
                 token("odd", "{tenant: 'a,b'}"),
+                token("relay", "{}, tenant_from: ns, tenants: [shop, pay]"),
                 token("none", "{}"));
         return TestGatewayOptions.with()
                 .listener("""
@@ -131,8 +151,9 @@ class ServiceQueryIT {
     private static ReceivedResponse send(int port, String token, String target, String body) {
         try (var client = RawClient.connect(port)) {
             client.socket().setSoTimeout((int) LIMIT.toMillis());
+            var type = body.startsWith("{") ? "json" : "x-www-form-urlencoded";
             return client.send("POST " + target + " HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + token
-                            + "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: "
+                            + "\r\nContent-Type: application/" + type + "\r\nContent-Length: "
                             + body.length() + "\r\n\r\n" + body)
                     .reply();
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package dev.usher.gateway.data.relay.http.message;
 
 import dev.usher.gateway.core.config.shared.HeaderNames;
 import dev.usher.gateway.core.exchange.PresentedToken;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -67,7 +66,7 @@ public final class CredentialRemover {
         for (var parameter : head.text(head.pathEnd + 1, head.queryEnd).split("&", -1)) {
             // Some servers also take a semicolon for a separator.
             boolean named = Stream.of(parameter.split(";", -1))
-                    .anyMatch(part -> isCredential(decode(part.split("=", 2)[0]), names));
+                    .anyMatch(part -> isCredential(HttpCharacters.decode(part.split("=", 2)[0]), names));
             if (!named && !hasToken(parameter, token)) {
                 kept.add(parameter);
             }
@@ -85,16 +84,8 @@ public final class CredentialRemover {
     }
 
     private static boolean hasToken(String text, @Nullable String token) {
-        var decoded = decode(text);
+        var decoded = HttpCharacters.decode(text);
         return USHER_TOKEN.matcher(decoded).find()
                 || token != null && (text.contains(token) || decoded.contains(token));
-    }
-
-    static String decode(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
-        } catch (IllegalArgumentException notEncoded) {
-            return text;
-        }
     }
 }

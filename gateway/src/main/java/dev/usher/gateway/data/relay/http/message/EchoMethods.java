@@ -40,10 +40,10 @@ public final class EchoMethods {
         for (var parameter :
                 head.text(head.pathEnd + 1, head.queryEnd).replace(';', '&').split("&", -1)) {
             var parts = parameter.split("=", 2);
-            var name = HttpCharacters.bytes(CredentialRemover.decode(parts[0]));
+            var name = HttpCharacters.bytes(HttpCharacters.decode(parts[0]));
             if (parts.length == 2
                     && HttpCharacters.isFoldedName(name, 0, name.length, PARAMETER)
-                    && (IdentityFields.isEcho(head) || namesEcho(CredentialRemover.decode(parts[1])))) {
+                    && (IdentityFields.isEcho(head) || namesEcho(HttpCharacters.decode(parts[1])))) {
                 return true;
             }
         }

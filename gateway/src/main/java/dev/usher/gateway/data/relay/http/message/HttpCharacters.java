@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.message;
 
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -130,5 +131,14 @@ public final class HttpCharacters {
             folds[c] = (byte) ((CLASSES[c] & (TOKEN | PLAIN_NAME)) == TOKEN ? '-' : lower(c));
         }
         return folds;
+    }
+
+    /// Decodes a part of a query, and returns it as it is if its percent-encoding is broken.
+    static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException notEncoded) {
+            return text;
+        }
     }
 }

@@ -86,7 +86,7 @@ public record PathRewrite(
     /// 1.17 also begin an argument after a semicolon.
     private boolean isReplaced(String argument) {
         for (var piece : argument.split(";", -1)) {
-            if (query.replaces(CredentialRemover.decode(piece.split("=", 2)[0]))) {
+            if (query.replaces(HttpCharacters.decode(piece.split("=", 2)[0]))) {
                 return true;
             }
         }
