@@ -696,7 +696,7 @@ clusters:
           export_size: 20MiB
           # The largest message that the Directors take. 64KiB..256MiB. Default: 4MiB.
           part_size: 4MiB
-          # Whether parts are compressed. Default: whether the sender has compressed the export.
+          # Whether parts are compressed; without this key, those of a compressed export are. Default: none.
           gzip: false
         # Request headers for the Directors; docs/traffic/identity.md explains them. With a tenant or a secret here, give
         # the routes to this service `match.ingest`.

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// Collector that only receives and exports them. *Confined to one thread.*
 public final class RelayExports {
     private static final String NAMESPACE = "k8s.namespace.name";
+    private static final int DIRECTORS = 3;
     private static final int RESOURCES = 100;
     private static final int USUAL_SPANS = 10;
     private static final int FACTOR = 10;
@@ -127,10 +128,10 @@ public final class RelayExports {
         var scenario = new RelayExports(rate);
         var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try (var temporary = TemporaryDirectory.create("tenants");
-                var directors = DirectorProcess.start(temporary.folder(), 2, HttpProtocol.HTTP1)) {
+                var directors = DirectorProcess.start(temporary.folder(), DIRECTORS, HttpProtocol.HTTP1)) {
             var inputs =
                     SharedInputs.prepare(options.home(), temporary.folder(), HttpProtocol.HTTP1, directors.firstLine());
-            var sinks = new SpanSinks(vertx, 2);
+            var sinks = new SpanSinks(vertx, DIRECTORS);
             var token = inputs.request().token();
             int port = HeldPorts.reserve(1).getFirst();
             var gateway =
@@ -221,7 +222,7 @@ public final class RelayExports {
 
     private Report report(RunLength length, Machine machine, boolean withCollector) {
         var method = """
-                One gateway with one event loop runs on core 0, with allow-list and tokens, and without TLS and access log. The load and two Directors share core 1.
+                One gateway with one event loop runs on core 0, with allow-list and tokens, and without TLS and access log. The load and three Directors share core 1.
                 Each export has %d resources, and comes by gRPC with gzip. The gateway splits it by `%s`, and compresses the parts. %s
                 Each row has 1 s in each of %d rounds, after at least %d s of warm-up. CPU is that of all threads but the JIT compilers.
                 Each figure is a median with its 95 %% interval, or with the range of fewer than six rounds. The Directors counted every span that was sent.

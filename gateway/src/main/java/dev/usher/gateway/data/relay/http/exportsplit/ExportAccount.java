@@ -33,7 +33,12 @@ final class ExportAccount implements MemoryAllowance {
 
     @Override
     public boolean tryTake(int bytes) {
-        if (bytes > reservedBytes && !tryAdd(bytes - reservedBytes)) {
+        return tryTake(bytes, 0);
+    }
+
+    @Override
+    public boolean tryTake(int bytes, long freeBytesMin) {
+        if (bytes > reservedBytes && !tryAdd(bytes - reservedBytes, freeBytesMin)) {
             return false;
         }
         reservedBytes -= bytes;
@@ -47,12 +52,12 @@ final class ExportAccount implements MemoryAllowance {
         long room = all.bytesMax() / 2 - (heldBytes - reservedBytes);
         reserving = true;
         return reservedBytes >= Math.min(bytes, room)
-                || tryAdd((int) Math.min(bytes + bytes / MARGIN_SHARE, room) - reservedBytes);
+                || tryAdd((int) Math.min(bytes + bytes / MARGIN_SHARE, room) - reservedBytes, 0);
     }
 
-    private boolean tryAdd(int bytes) {
+    private boolean tryAdd(int bytes, long freeBytesMin) {
         long others = cluster == null ? 0 : clusters.add(cluster, bytes) - bytes - heldBytes;
-        if (!all.tryTake(bytes, others)) {
+        if (!all.tryTake(bytes, Math.max(others, freeBytesMin))) {
             count(-bytes);
             return false;
         }

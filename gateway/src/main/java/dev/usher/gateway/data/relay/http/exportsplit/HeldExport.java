@@ -5,6 +5,7 @@ import static dev.usher.gateway.data.relay.exportsplit.ExportFormat.GRPC_PREFIX_
 import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.exportsplit.BodyEncoding;
 import dev.usher.gateway.data.relay.exportsplit.ExportRefused;
 import dev.usher.gateway.data.relay.exportsplit.MemoryAllowance;
 import dev.usher.gateway.data.relay.exportsplit.SplitLimits;
@@ -29,6 +30,10 @@ public final class HeldExport implements DirectorStream {
 
     private static final int GROWTH = 16;
 
+    /// The multiple of its size that must be free for a compressed body, which stands for itself, its message and
+    /// its parts. A body that could not be split is thus refused before it is read.
+    private static final int COMPRESSED_FACTOR = 4;
+
     /// The interval at which an upload's progress is checked. The upload counts as stalled if one interval
     /// fills less than 1/[#INTERVALS_MAX] of its buffer.
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
@@ -46,12 +51,14 @@ public final class HeldExport implements DirectorStream {
     private final CRC32C secondChecksum = new CRC32C();
 
     private final int bodyBytesMax;
+    private final boolean compressed;
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
     private boolean collecting = true;
     private long intervalStartNanos;
     private int bytesAtIntervalStart;
 
-    private HeldExport(HttpExchange exchange, ExportDelivery delivery, MemoryAllowance memory) {
+    private HeldExport(HttpExchange exchange, ExportDelivery delivery, MemoryAllowance memory, boolean compressed) {
+        this.compressed = compressed;
         this.exchange = exchange;
         this.delivery = delivery;
         this.memory = memory;
@@ -78,8 +85,9 @@ public final class HeldExport implements DirectorStream {
         var signal = Objects.requireNonNull(ExportHeaders.signalOf(exchange.authenticated(), head));
         var cluster = exchange.authenticated().routed().cluster().name();
         var memory = queue.newAccount(directors.hasSeveralClusters() ? cluster : null);
-        var delivery = new ExportDelivery(exchange, ExportHeaders.of(signal, head), directors, queue, memory);
-        var export = new HeldExport(exchange, delivery, memory);
+        var headers = ExportHeaders.of(signal, head);
+        var delivery = new ExportDelivery(exchange, headers, directors, queue, memory);
+        var export = new HeldExport(exchange, delivery, memory, headers.encoding() != BodyEncoding.IDENTITY);
         if (head.contentLength > export.bodyBytesMax) {
             exchange.reject(RejectionCause.EXPORT_TOO_LARGE, export.sizeProblem());
         } else {
@@ -135,7 +143,8 @@ public final class HeldExport implements DirectorStream {
         } catch (ExportRefused refused) {
             return refuse(RejectionCause.EXPORT_TOO_LARGE, String.valueOf(refused.getMessage()));
         }
-        if (!memory.tryTake(capacity)) {
+        long inAll = compressed ? Math.min(COMPRESSED_FACTOR * announced, memory.bytesMax() / 2) : 0;
+        if (!memory.tryTake(capacity, Math.max(0, inAll - capacity))) {
             return refuse(RejectionCause.OVERLOADED, "the memory for OTLP exports is used up");
         }
         ByteBuf larger;

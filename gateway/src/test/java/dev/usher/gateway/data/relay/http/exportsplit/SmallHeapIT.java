@@ -4,6 +4,7 @@ import static dev.usher.gateway.data.relay.exportsplit.ExportFormat.PROTOBUF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.data.relay.exportsplit.SenderCompression;
 import dev.usher.gateway.testkit.JavaProcess;
@@ -43,6 +44,8 @@ class SmallHeapIT {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private long pauseNanos;
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -57,7 +60,7 @@ class SmallHeapIT {
         var body = SenderCompression.ZSTD_STREAM.body(PROTOBUF, export(6));
         // The window's descriptor, for 8 MiB.
         body[5] = 0x68;
-        try (var gateway = start("-XX:MaxDirectMemorySize=2g")) {
+        try (var gateway = start("-XX:MaxDirectMemorySize=2g", "")) {
             var replies =
                     IntStream.range(0, 60).mapToObj(_ -> post(body, "zstd")).toList();
 
@@ -69,19 +72,22 @@ class SmallHeapIT {
 
     @Test
     void anExportSizeBeyondTheMemoryIsNamedAtTheStartAndEndsIn413() throws IOException {
-        try (var gateway = start("-XX:MaxDirectMemorySize=256m")) {
+        try (var gateway = start("-XX:MaxDirectMemorySize=256m", ", gzip: false")) {
             assertThat(post(ExportBodies.gzip(export(45)), "gzip").join()).isEqualTo(413);
             assertThat(post(export(39), "identity").join()).isEqualTo(200);
             assertThat(gateway.output()).containsOnlyOnce("traces.export_size").contains("64MiB", "39MiB");
         }
     }
 
-    /// The work is compared by CPU time, which other programs on the machine do not change.
+    /// The work is compared by CPU time, which other programs on the machine do not change. For the same reason, a
+    /// refused sender waits for as long as five deliveries take, which is about a second on an idle machine.
     @Test
     void twentySendersOfLargeExportsGetNearlyAsMuchDoneAsOne() throws IOException {
         var body = ExportBodies.gzip(export(16));
-        try (var gateway = start("-XX:MaxDirectMemorySize=192m")) {
+        try (var gateway = start("-XX:MaxDirectMemorySize=192m", "")) {
+            long startNanos = Ticker.system().nanos();
             cpuOfDeliveries(gateway, body, 1);
+            pauseNanos = (Ticker.system().nanos() - startNanos) / DELIVERIES * 5;
 
             var alone = cpuOfDeliveries(gateway, body, 1);
             var together = cpuOfDeliveries(gateway, body, 20);
@@ -91,7 +97,7 @@ class SmallHeapIT {
     }
 
     /// Returns the gateway's CPU time for each delivered export, while so many senders post `body` again and again,
-    /// and wait for a second after a refusal.
+    /// and pause after a refusal.
     private Duration cpuOfDeliveries(JavaProcess gateway, byte[] body, int senders) {
         var process = ProcessHandle.of(gateway.pid()).orElseThrow();
         var before = process.info().totalCpuDuration().orElseThrow();
@@ -108,7 +114,7 @@ class SmallHeapIT {
         return post(body, "gzip").thenCompose(status -> {
             samplers.forget();
             delivered.addAndGet(status == 200 ? 1 : 0);
-            var pause = CompletableFuture.delayedExecutor(status == 200 ? 0 : 1, TimeUnit.SECONDS);
+            var pause = CompletableFuture.delayedExecutor(status == 200 ? 0 : pauseNanos, TimeUnit.NANOSECONDS);
             return CompletableFuture.runAsync(() -> {}, pause).thenCompose(_ -> send(body, delivered, attempts - 1));
         });
     }
@@ -133,16 +139,21 @@ class SmallHeapIT {
                 .exceptionally(_ -> 0);
     }
 
-    private JavaProcess start(String directMemory) throws IOException {
+    private JavaProcess start(String directMemory, String moreKeys) throws IOException {
         var file = Files.writeString(folder.resolve("gateway.yaml"), """
                 version: 1
                 admin: {address: "127.0.0.1:%d"}
                 listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster: main}}]
-                clusters: [{name: main, directors: %s, %s, services: {default: {traces: {export_size: 64MiB}}}}]
+                clusters: [{name: main, directors: %s, %s, services: {default: {traces: {export_size: 64MiB%s}}}}]
                 """.formatted(
-                        new LocalPorts().findFree(), port, Samplers.addresses(samplers.all), TraceSplitIT.BALANCING));
-        var gateway = JavaProcess.start(
-                folder.resolve("log"), List.of("-Xmx256m", directMemory), Usher.class, "gateway", file.toString());
+                        new LocalPorts().findFree(),
+                        port,
+                        Samplers.addresses(samplers.all),
+                        TraceSplitIT.BALANCING,
+                        moreKeys));
+        // The second compiler's CPU time would count as that of the exports.
+        var options = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", directMemory);
+        var gateway = JavaProcess.start(folder.resolve("log"), options, Usher.class, "gateway", file.toString());
         Eventually.holds("the gateway serves", LIMIT, () -> {
             assertThat(gateway.alive()).as(gateway::output).isTrue();
             return post(new byte[0], "identity").join() == 200;
