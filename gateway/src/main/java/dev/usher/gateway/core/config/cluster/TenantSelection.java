@@ -22,10 +22,13 @@ public record TenantSelection(@Nullable String tenantFrom, List<String> tenants)
 
     private static final int COUNT_MAX = 1000;
     private static final Pattern ATTRIBUTE = Pattern.compile("[^\\p{Z}\\p{C},={}]{1,255}");
-    private static final Pattern TENANT = Pattern.compile("[\\w*-][\\w*.~:@-]{0,255}");
+
+    /// Refuses `.*`, which is nearly always meant as a regular expression, and would then match no tenant.
+    private static final Pattern TENANT = Pattern.compile("(?!.*\\.\\*)[\\w*-][\\w*.~:@-]{0,255}");
+
     private static final String ATTRIBUTE_EXPECTED = "the name of one resource attribute, such as k8s.namespace.name";
-    private static final String TENANT_EXPECTED = "one tenant in each item, such as shop or \"team-*\": up to 256"
-            + " letters, digits, _, - and *, and after the first also . ~ : @";
+    private static final String TENANT_EXPECTED = "names such as shop or \"team-*\", each of up to 256"
+            + " letters, digits, _, - and *, and after the first also . ~ : @; write * in place of .*";
 
     public static final Key<String> TENANT_FROM = Keys.value(
                     "tenant_from", ATTRIBUTE_EXPECTED, text -> parse(ATTRIBUTE, text))

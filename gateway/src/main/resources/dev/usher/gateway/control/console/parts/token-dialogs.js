@@ -186,7 +186,7 @@ const changes = (form, token) => ({
  * @param {string} at the pointer of the token or issuer, with a closing slash
  */
 export const tenantFields = (form, at) => html`
-  ${field(form, `${at}tenant_from`, 'Tenant from', { hint: 'Optional. A resource attribute, such as k8s.namespace.name' })}
+  ${field(form, `${at}tenant_from`, 'Tenant from', { hint: 'Optional. An attribute such as k8s.namespace.name' })}
   ${field(form, `${at}tenants`, 'Allowed tenants', { hint: 'What that attribute may name, such as shop, team-*' })}
 `;
 
