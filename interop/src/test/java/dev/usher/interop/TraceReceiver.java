@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.zip.GZIPInputStream;
 
 /// A Director that receives spans by OTLP/gRPC and OTLP/HTTP, in the test's JVM or as a process. It writes the entries
 /// of [SpanLedger] to a file before it answers, so they outlast SIGKILL. *Thread-safe.*
@@ -75,7 +76,9 @@ final class TraceReceiver extends TraceServiceGrpc.TraceServiceImplBase implemen
     }
 
     private void answerHttp(HttpExchange exchange) throws IOException {
-        if (save(ExportTraceServiceRequest.parseFrom(exchange.getRequestBody()))) {
+        boolean gzip = "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding"));
+        var request = gzip ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody();
+        if (save(ExportTraceServiceRequest.parseFrom(request))) {
             try (exchange) {
                 var body = answer.toByteArray();
                 exchange.getResponseHeaders().set("Content-Type", "application/x-protobuf");
