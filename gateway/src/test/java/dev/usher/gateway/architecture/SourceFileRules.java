@@ -23,8 +23,11 @@ final class SourceFileRules {
 
     private static final Pattern NOT_CODE = Pattern.compile("\\s*((//|/?\\*|import ).*)?");
 
-    /// These may be longer, because a split would scatter their states.
-    private static final List<String> STATE_MACHINES = List.of("data/delivery/otlp/RefusalPolicy.java");
+    /// The one file that may be longer, because a split would scatter its states. It may not grow: decision 0058
+    /// says when it gets a further rule.
+    private static final String REFUSAL_POLICY = "data/delivery/otlp/RefusalPolicy.java";
+
+    private static final int REFUSAL_POLICY_LINES_MAX = 692;
 
     private static final int COLUMNS_MAX = 120;
     private static final Pattern COMMENT = Pattern.compile("^\\s*(//|\\*|/\\*).*|\\s//.*");
@@ -83,8 +86,9 @@ final class SourceFileRules {
         var violations = new ArrayList<String>();
         long codeLines =
                 lines.stream().filter(line -> !NOT_CODE.matcher(line).matches()).count();
-        if (codeLines > CODE_LINES_MAX && STATE_MACHINES.stream().noneMatch(file::endsWith)) {
-            violations.add(file + ": " + codeLines + " lines of code (expected: at most " + CODE_LINES_MAX + ")");
+        int linesMax = file.endsWith(REFUSAL_POLICY) ? REFUSAL_POLICY_LINES_MAX : CODE_LINES_MAX;
+        if (codeLines > linesMax) {
+            violations.add(file + ": " + codeLines + " lines of code (expected: at most " + linesMax + ")");
         }
         boolean isTest = file.toString().replace('\\', '/').contains("src/test/");
         boolean inTextBlock = false;

@@ -75,6 +75,14 @@ class TidyTest {
                 .containsExactly(MAIN_FILE + ":2: longer than 120 columns");
     }
 
+    @Test
+    void theRefusalPolicyHasALimitOfItsOwn() {
+        var file = Path.of("gateway/src/main/java/dev/usher/gateway/data/delivery/otlp/RefusalPolicy.java");
+
+        assertThat(SourceFileRules.violations(file, Collections.nCopies(693, "x();")))
+                .containsExactly(file + ": 693 lines of code (expected: at most 692)");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "    /// A comment.", "    // A comment.", "import java.util.List;"})
     void commentsBlankLinesAndImportsDoNotMakeAFileLong(String line) {

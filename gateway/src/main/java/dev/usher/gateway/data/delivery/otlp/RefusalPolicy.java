@@ -392,7 +392,7 @@ final class RefusalPolicy {
     record Device(RefusalPolicy policy, IpAddress address) {}
 
     /// Identifies a Device in a Director's `SyslogExportBackoff`, whichever backlog the Device is in.
-    private record Key(DeviceStandings listener, IpAddress device, boolean retry) {}
+    private record Key(DeviceStandings listener, IpAddress device, boolean aside) {}
 
     RefusalPolicy(MessageKind kind, BacklogFacts backlog, DeviceStandings ofListener) {
         this.kind = kind;
