@@ -1,6 +1,8 @@
 package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerLastMinute.Step;
@@ -62,7 +64,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         var flow = pair.presentFlow();
         var toEmpty = spool.secondsToEmpty();
         var trend = new BacklogTrend(pair.steps());
-        if (down.isEmpty() && BacklogHold.of(pair) == null && trend.isUnderControl()) {
+        if (down.isEmpty() && BacklogHold.of(pair) == null && trend.isUnderControl() && !isDeviceIgnoredNow()) {
             var words = new Finding.Words(
                     "the spool of " + pair.label() + " is being replayed",
                     messages + " left" + (toEmpty == null ? "" : ", for about " + FigureFormat.time(toEmpty)),
@@ -103,7 +105,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
 
     private Finding withFailedExport(Finding backlog) {
         var trouble = down.isEmpty() && BacklogHold.of(pair) == null ? failedExport() : null;
-        if (trouble == null) {
+        if (trouble == null || trouble.isUnanswered() && ignoredDevice() != null) {
             return backlog;
         }
         var course = new TroubleCourse(trouble, pair.steps());
@@ -280,6 +282,13 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                     effect,
                     ejected.map(ClusterFigures::nextStep).orElse(advice.of("", List.of(Advice.Remedy.BRING_BACK))));
         }
+        var device = ignoredDevice();
+        if (device != null) {
+            return new Finding.Words(
+                    "Directors of " + pair.label() + " do not answer the exports of " + device,
+                    effect,
+                    TroubleWords.CHECK_DEVICE);
+        }
         var ofObstacle = obstacle()
                 .map(each -> each.director()
                         + (each.closesConnections()
@@ -302,6 +311,17 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                 .findFirst();
     }
 
+    /// Returns the Device whose unanswered OTLP exports are the latest obstacle; null if there is none.
+    private @Nullable IpAddress ignoredDevice() {
+        return obstacle().map(ListenerLastMinute.Obstacle::device).orElse(null);
+    }
+
+    private boolean isDeviceIgnoredNow() {
+        return pair.last(ListenerLastMinute.PRESENT_STEPS).stream()
+                .flatMap(step -> Stream.ofNullable(step.obstacle()))
+                .anyMatch(each -> each.device() != null);
+    }
+
     private Finding.Subject subject() {
         var hold = BacklogHold.of(pair);
         if (hold != null) {
@@ -313,7 +333,9 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                 .map(DirectorStatus::director)
                 .findFirst()
                 .or(() -> obstacle().map(ListenerLastMinute.Obstacle::director));
-        var subject = new Finding.Subject(pair.listener(), pair.clusters(), null, null, director.orElse(null));
+        var device = down.isEmpty() ? Objects.toString(ignoredDevice(), null) : null;
+        var code = device == null ? null : RejectionCause.DIRECTOR_TIMEOUT.code();
+        var subject = new Finding.Subject(pair.listener(), pair.clusters(), code, device, director.orElse(null));
         return pair.lastSuspect()
                 .filter(_ -> down.isEmpty())
                 .map(each -> each.namedIn(subject))

@@ -35,7 +35,16 @@ public record ListenerLastMinute(
     ///
     /// @param closesConnections true if it closes new connections, as at its connection limit; false if it does
     ///     not answer
-    public record Obstacle(DirectorName director, boolean closesConnections) {}
+    /// @param device the Device whose OTLP exports get no answer while the Director accepts others; null if the
+    ///     Director holds up all Devices
+    public record Obstacle(
+            DirectorName director,
+            boolean closesConnections,
+            @Nullable IpAddress device) {
+        public Obstacle(DirectorName director, boolean closesConnections) {
+            this(director, closesConnections, null);
+        }
+    }
 
     /// The traffic, troubles and backlog of one measuring step, which lasts about two seconds.
     ///

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param remedies further advice, of which each piece follows `nextStep` only if it still applies
 public record TroubleWords(Nature nature, String template, String nextStep, List<Remedy> remedies) {
     private static final Pattern VERB = Pattern.compile("\\{([^|]*)\\|([^}]*)}");
+    static final String CHECK_DEVICE = "The gateway keeps these messages while it has room, and the Directors accept"
+            + " others. Check what the Device sends, and its limits at the Directors.";
     static final String CHECK_LOAD = "Check the load of the Directors, and of what they write to.";
     private static final String READ_LOGS = "Read the logs of the Directors.";
 
@@ -95,11 +97,7 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
     /// exports are accepted.
     static TroubleWords ofOneDevice(Trouble trouble) {
         var words = of(trouble);
-        return new TroubleWords(
-                words.nature,
-                words.template,
-                "The gateway keeps these messages while it has room, and the Directors accept others."
-                        + " Check what the Device sends, and its limits at the Directors.");
+        return new TroubleWords(words.nature, words.template, CHECK_DEVICE);
     }
 
     /// Returns the words for the refusals of a full cluster, whose Directors all refuse a part of their

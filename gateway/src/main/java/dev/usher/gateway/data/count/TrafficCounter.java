@@ -166,9 +166,11 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
 
     /// Records `director` as holding traffic up, if an OTLP export has waited so long for its answer (`nanos`)
     /// that it is late. Does nothing for copies.
-    public void onAwaitingAnswer(DirectorRuntimeState director, long nanos) {
+    ///
+    /// @param device the Device that is the likely cause; null if the Director is
+    public void onAwaitingAnswer(DirectorRuntimeState director, @Nullable IpAddress device, long nanos) {
         if (nanos >= RequestCounter.LATE_NANOS && !listener.isOfCopy()) {
-            tally().pairOf(route.routed()).obstacle = new ListenerLastMinute.Obstacle(director.name(), false);
+            tally().pairOf(route.routed()).obstacle = new ListenerLastMinute.Obstacle(director.name(), false, device);
         }
     }
 

@@ -94,6 +94,24 @@ public final class SampleFigures {
         return this;
     }
 
+    /// In the last step, Director `a` leaves an export of 0.0.0.7 unanswered.
+    SampleFigures ignoresDevice() {
+        var last = steps.removeLast();
+        steps.add(new ListenerLastMinute.Step(
+                last.seconds(),
+                last.flow(),
+                last.troubles(),
+                last.held(),
+                last.waiting(),
+                last.spooled(),
+                last.spoolBytes(),
+                new ListenerLastMinute.Obstacle(new DirectorName("a"), false, IpAddress.v4(7)),
+                null,
+                Set.of(),
+                0));
+        return this;
+    }
+
     public SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
         steps.add(new ListenerLastMinute.Step(
                 2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of(), 0));

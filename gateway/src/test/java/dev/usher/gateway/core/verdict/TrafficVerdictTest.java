@@ -89,6 +89,26 @@ class TrafficVerdictTest {
         assertThat(first(DOWN).severity()).isEqualTo(Severity.ERROR);
     }
 
+    @ParameterizedTest
+    @CsvSource({"memory", "a growing spool", "a steady spool"})
+    void aDeviceWhoseExportsGetNoAnswerIsNamed(String place) {
+        var timeout = new Trouble(false, "director_timeout", TrafficUnit.REQUESTS, null);
+        figures.spools(SpoolBacklog.State.HOLDING, place.equals("a steady spool") ? 8000 : 0, 40);
+
+        if (place.equals("memory")) {
+            figures.fails(timeout, new Trouble.Occurrences(1, 1, null), 40, 1);
+            figures.holds(10, 0.1).holds(20, 0.2).ignoresDevice();
+        } else {
+            figures.spools(SpoolBacklog.State.HOLDING, 8000, 40).ignoresDevice();
+        }
+
+        assertThat(findings(UP)).filteredOn(Finding::needsAttention).singleElement().satisfies(finding -> {
+            assertThat(finding.subject().sender()).isEqualTo("0.0.0.7");
+            assertThat(finding.text()).startsWith("Directors of syslog do not answer the exports of 0.0.0.7: ");
+            assertThat(finding.words().nextStep()).contains("what the Device sends");
+        });
+    }
+
     @Test
     void aSpoolWarnsWhileItFillsAndNotWhileItIsReplayed() {
         figures.spools(SpoolBacklog.State.HOLDING, 4000, 0).spools(SpoolBacklog.State.HOLDING, 8000, 0);

@@ -152,10 +152,11 @@ abstract class RequestSequence {
         }
         var any = shares.iterator().next();
         if (!any.devices.policy.kind.isAsideReplay() && (merged == null || merged.reports(this))) {
-            boolean blamed = target.suspect()
-                    && sent.onlyDevice != null
-                    && any.devices.policy.blames(
-                            sent.onlyDevice, meaning, sent.part.messages(), history, callbacks.nowNanos());
+            boolean blamed = answer.isTimeout() && isIgnored(sent)
+                    || target.suspect()
+                            && sent.onlyDevice != null
+                            && any.devices.policy.blames(
+                                    sent.onlyDevice, meaning, sent.part.messages(), history, callbacks.nowNanos());
             any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
@@ -270,6 +271,21 @@ abstract class RequestSequence {
     final boolean isOvertakenAt(List<SyslogExportHistory> directors) {
         var sent = inFlight;
         return sent != null && directors.stream().anyMatch(each -> each.hasAcceptedSince(sent.nanos));
+    }
+
+    /// Returns the Device that is the likely reason why the request in flight has no answer; null if there is none.
+    final @Nullable IpAddress ignoredDevice() {
+        return inFlight != null && isIgnored(inFlight) ? inFlight.onlyDevice : null;
+    }
+
+    /// Whether `sent` has only one Device, whose previous request got no answer, and a Director in rotation has
+    /// accepted a request that was sent no earlier. Any Director counts, because the other Devices may all have
+    /// left this one.
+    private boolean isIgnored(Sent sent) {
+        var device = sent.onlyDevice;
+        return device != null
+                && shares.stream().anyMatch(share -> share.devices.policy.wasUnanswered(device))
+                && histories().stream().anyMatch(each -> each.hasAcceptedSince(sent.nanos));
     }
 
     final long unsentNanos() {

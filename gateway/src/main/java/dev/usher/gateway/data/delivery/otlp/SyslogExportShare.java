@@ -98,16 +98,29 @@ final class SyslogExportShare implements Transfer {
             overtakenNanos = null;
             return;
         }
-        // A Director that accepts later requests does not hang, so the status must not say so.
-        if (progress.sequences.stream().noneMatch(each -> each.isOvertakenAt(List.of(each.history)))) {
-            progress.queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos);
-        }
+        reportWait(stalledNanos);
         if (progress.devices.mayAbandonEarly()
                 && progress.sequences.stream().anyMatch(each -> each.isOvertakenAt(each.histories()))) {
             overtakenNanos = Objects.requireNonNullElse(overtakenNanos, nowNanos);
             progress.devices.onOvertaken(nowNanos);
         } else {
             overtakenNanos = null;
+        }
+    }
+
+    /// Tells the status who holds the share up: a Device, or else the Director, unless that accepts later requests
+    /// and so does not hang.
+    private void reportWait(long stalledNanos) {
+        var accounting = progress.queue.accounting;
+        for (var sequence : progress.sequences) {
+            var device = sequence.ignoredDevice();
+            if (device != null) {
+                accounting.onAwaitingAnswer(endpoint().director(), device, sequence.stalledNanos());
+                return;
+            }
+        }
+        if (progress.sequences.stream().noneMatch(each -> each.isOvertakenAt(List.of(each.history)))) {
+            accounting.onAwaitingAnswer(endpoint().director(), null, stalledNanos);
         }
     }
 
