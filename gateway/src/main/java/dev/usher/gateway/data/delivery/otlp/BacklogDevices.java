@@ -23,6 +23,9 @@ final class BacklogDevices implements RefusalPolicy.BacklogFacts {
 
     private final BacklogContext backlog;
 
+    /// The Device for which [#isIgnored] was last true; else null.
+    private @Nullable IpAddress ignored;
+
     BacklogDevices(BacklogContext backlog, MessageQueue queue, DeviceStandings standings) {
         this.backlog = backlog;
         this.queue = queue;
@@ -69,6 +72,19 @@ final class BacklogDevices implements RefusalPolicy.BacklogFacts {
         if (device != null && policy.wasUnansweredAlone(device)) {
             policy.onDelayed(nowNanos);
         }
+    }
+
+    /// Whether the status names `device` as the reason why its own request has no answer: its previous request got
+    /// none either, and Directors have accepted others meanwhile. That holds until the Device gets an answer, because
+    /// it may keep the others from sending.
+    ///
+    /// @param overtaken whether a request was accepted that was sent no earlier than that of the Device
+    boolean isIgnored(IpAddress device, boolean overtaken) {
+        boolean named = policy.wasUnanswered(device) && (overtaken || device.equals(ignored));
+        if (named || device.equals(ignored)) {
+            ignored = named ? device : null;
+        }
+        return named;
     }
 
     /// Whether more messages wait, in the backlog or in the replayed queue, behind those that are in an export.

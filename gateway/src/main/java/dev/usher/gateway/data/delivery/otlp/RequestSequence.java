@@ -278,14 +278,15 @@ abstract class RequestSequence {
         return inFlight != null && isIgnored(inFlight) ? inFlight.onlyDevice : null;
     }
 
-    /// Whether `sent` has only one Device, whose previous request got no answer, and a Director in rotation has
-    /// accepted a request that was sent no earlier. Any Director counts, because the other Devices may all have
-    /// left this one.
+    /// Whether `sent` has only one Device, which is [ignored][BacklogDevices#isIgnored]. An acceptance by any
+    /// Director counts, because the other Devices may all have left this one.
     private boolean isIgnored(Sent sent) {
         var device = sent.onlyDevice;
-        return device != null
-                && shares.stream().anyMatch(share -> share.devices.policy.wasUnanswered(device))
-                && histories().stream().anyMatch(each -> each.hasAcceptedSince(sent.nanos));
+        if (device == null) {
+            return false;
+        }
+        boolean overtaken = histories().stream().anyMatch(each -> each.hasAcceptedSince(sent.nanos));
+        return shares.stream().anyMatch(share -> share.devices.isIgnored(device, overtaken));
     }
 
     final long unsentNanos() {

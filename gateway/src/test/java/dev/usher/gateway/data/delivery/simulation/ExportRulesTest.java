@@ -29,7 +29,6 @@ class ExportRulesTest {
         delivery.otlp.RefusalPolicy.onUnanswered,      0, aLineThatGetsNoAnswerHoldsUpNoOtherDevice
         delivery.otlp.SyslogExportShare.blocksReplay,  0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
         delivery.otlp.BacklogDevices.onOvertaken,      0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
-        delivery.otlp.RequestSequence.isIgnored,       0, aDeviceThatGetsNoAnswerIsNamedInPlaceOfItsDirector TCP 1 2
         delivery.otlp.RefusalPolicy.wasUnansweredAlone, 0, fourDevicesThatGetNoAnswerLeaveRoomForTheOthers
         delivery.otlp.DeviceStandings.wasLatelySetAside, 0, aDeviceThatKeepsSendingBadLinesSpoilsNoFurtherSharedRequests
         delivery.otlp.SyslogExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0

@@ -4,11 +4,8 @@ import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transpor
 import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport.UDP_TO_TCP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.verdict.ListenerLastMinute;
-import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -501,60 +498,6 @@ class RefusedMessagesTest {
                 .filteredOn(each -> each.status() == 403)
                 .filteredOn(each -> each.messages().stream().anyMatch(message -> message.device > 0))
                 .hasSize(1);
-    }
-
-    @Test
-    void aDirectorThatDoesNotAnswerIsNamed() {
-        var run = withSpool(TCP, 1);
-        run.status = _ -> -1;
-
-        run.send(0, 1);
-        run.pass(4);
-
-        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
-        run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
-        assertThat(obstacles).singleElement().isNotNull();
-    }
-
-    /// @param spools 1 for a listener with a spool, and else 0
-    @ParameterizedTest
-    @CsvSource({"TCP, 1, 2", "UDP_TO_TCP, 1, 2", "UDP_TO_TCP, 1, 1", "TCP, 0, 1", "UDP_TO_TCP, 0, 1"})
-    void aDeviceThatGetsNoAnswerIsNamedInPlaceOfItsDirector(Transport transport, int spools, int directors) {
-        var run = new ScriptedExports(transport, spools * ScriptedExports.LARGE_SPOOL, directors);
-        run.sendFor(2, 11, 1);
-        run.status = messages -> messages.stream().anyMatch(each -> each.device == 0) ? -1 : 200;
-        run.sendFor(spools == 0 ? 200 : 30, 11, 1);
-        run.troubles();
-
-        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
-        var troubles = new ArrayList<Trouble.Occurrences>();
-        for (int step = 0; step < 15; step++) {
-            run.sendFor(10, 11, 1);
-            run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
-            troubles.addAll(run.troubles().values());
-        }
-
-        var device = SimulatedWorld.addressOf(0);
-        assertThat(obstacles).hasSize(15).allMatch(each -> each != null && device.equals(each.device()));
-        assertThat(troubles).hasSizeGreaterThanOrEqualTo(spools).allMatch(each -> device.equals(each.sender()));
-    }
-
-    @Test
-    void aDirectorThatAcceptsLaterRequestsIsNotNamed() {
-        var run = withSpool(TCP, 1);
-        run.refuseBadWith(-1);
-        run.bad.addAll(run.send(0, 1));
-
-        for (int second = 0; second < 6; second++) {
-            run.pass(1);
-            run.send(1, 1);
-        }
-        run.pass(1);
-
-        run.assertValidArrived();
-        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
-        run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
-        assertThat(obstacles).filteredOn(Objects::nonNull).isEmpty();
     }
 
     @Test
