@@ -32,26 +32,27 @@ def other_parts:
 
 # Scanners need Maven's names. Hazelcast's notice has only titles, and not every library in its jar has kept its pom.
 def maven_name:
-  (if .version | startswith("2.") then "com.fasterxml.jackson" else "tools.jackson" end) as $jackson
-  | {"Jackson-annotations": "\($jackson).core/jackson-annotations",
-     "Jackson-core": "\($jackson).core/jackson-core",
-     "jackson-databind": "\($jackson).core/jackson-databind",
-     "Jackson-jr: Jackson annotation support": "\($jackson).jr/jackson-jr-annotation-support",
-     "Jackson-jr: Objects (main)": "\($jackson).jr/jackson-jr-objects",
-     "everit-json-schema": "com.github.erosb/everit-json-schema",
-     "HikariCP": "com.zaxxer/HikariCP",
-     "Java Concurrency Tools Core Library": "org.jctools/jctools-core",
-     "Objenesis": "org.objenesis/objenesis",
-     "SnakeYAML Engine": "org.snakeyaml/snakeyaml-engine",
-     "ClassGraph": "io.github.classgraph/classgraph",
-     "JSON in Java": "org.json/json"}[.title]
+  {"Jackson-core": "tools.jackson.core/jackson-core",
+   "Jackson-jr: Jackson annotation support": "tools.jackson.jr/jackson-jr-annotation-support",
+   "Jackson-jr: Objects (main)": "tools.jackson.jr/jackson-jr-objects",
+   "everit-json-schema": "com.github.erosb/everit-json-schema",
+   "HikariCP": "com.zaxxer/HikariCP",
+   "Java Concurrency Tools Core Library": "org.jctools/jctools-core",
+   "Objenesis": "org.objenesis/objenesis",
+   "SnakeYAML Engine": "org.snakeyaml/snakeyaml-engine",
+   "ClassGraph": "io.github.classgraph/classgraph",
+   "JSON in Java": "org.json/json"}[.title]
     // error("\(.title): unknown library in Hazelcast's jar (expected: listed in maven_name)");
+
+# The parts of Jackson that `copy_application` deletes from Hazelcast's jar.
+def is_left_out: .title == "jackson-databind" or ((.title | startswith("Jackson")) and (.version | startswith("2.")));
 
 # The notice names a licence, and below it the libraries that have it, as "  title:version".
 def shaded_by_hazelcast:
   $shaded | split("Third-party license texts")[0] | capture("(?<licence>.+)(?<libraries>(\n  .+)+)"; "g")
   | .licence as $licence
   | .libraries | capture("  (?<title>.+):(?<version>.+)"; "g")
+  | select(is_left_out | not)
   | maven_name as $name
   | {type: "library", "bom-ref": "hazelcast/\($name)", group: ($name | split("/")[0]), name: ($name | split("/")[1]), version,
      purl: "pkg:maven/\($name)@\(.version)", licenses: [{license: {name: $licence}}]};
