@@ -605,9 +605,9 @@ clusters:
       # Slow Directors get traffic too while less than this percentage of those that answer is well; with 0 only while
       # none is well. 0..100. Default: 50.
       panic_threshold: 50
-      # While the Directors are full, the tenants that send the most bytes are told to wait, so that the other tenants are
-      # served. Default: false.
-      fair_share: false
+      # While the Directors are full, the tenants that send the most bytes are told to wait, and the refused requests of
+      # light tenants are offered again. Default: true.
+      fair_share: true
       # When one service of a Director gets no more from a gateway.
       circuit_breaker:
         # While it has so many requests, streams or unframed TCP connections in flight; if all have, the answer is 503.

@@ -106,7 +106,7 @@ meanings:
   not_ingest: A POST or PUT belongs to no [ingest protocol](ingest.md) that its route passes. Either the route has `ingest`, or its service adds a secret or a tenant and the route names no paths. The status is 503, so that the sender keeps its data. A gRPC call gets `no_route` instead.
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
-  over_fair_share: The Directors of a cluster with `balancing.fair_share` are full, and the request's tenant has sent more than [its share](../traffic/rate-limits.md#fair-shares).
+  over_fair_share: The cluster's Directors are full, and the request's tenant has sent more than [its share](../traffic/rate-limits.md#fair-shares).
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
   rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is not relayed.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load, or leaves an isolated gateway.

@@ -96,7 +96,7 @@ metrics:
   usher_otlp_exports_not_split_total: The number of exports whose resources the gateway could not read, and that one Director took whole.
   usher_trace_exports_not_split_total: The number of trace exports that the gateway could not read, and that one Director took whole.
   usher_trace_spans_possibly_duplicated_total: The number of times that the gateway or a sender had to send a span again although a Director may have it.
-  usher_retries_total: The number of times that a request was tried again at another Director.
+  usher_retries_total: The number of times that a request was tried again at another Director, or offered again for a [fair share](../traffic/rate-limits.md#fair-shares).
   usher_rollout_condition: This gauge is 1 for the finding about a cluster's rolling update.
   usher_rollout_pending_directors: The number of a cluster's Directors that a running or scheduled rollout is going to give another version.
   usher_rollout_state: This gauge is 1 for the state of a cluster's latest rollout, and 0 for the other states.

@@ -11,7 +11,7 @@ public interface FloodedDirectors extends AutoCloseable {
 
     TenantLog log();
 
-    /// Whether [#log] also counts the bytes of the requests that the Directors refused.
+    /// Whether [#log] also counts the requests that the Directors refused.
     boolean logsRefusals();
 
     @Override

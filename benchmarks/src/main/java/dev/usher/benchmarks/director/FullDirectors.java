@@ -18,6 +18,15 @@ public final class FullDirectors implements FloodedDirectors {
         WHOLE_SECONDS
     }
 
+    /// Decides which requests the Directors refuse whatever their load is.
+    public interface Fault {
+        Fault NONE = (_, _, _) -> false;
+
+        /// Whether the Director with the index `director` refuses a request of `tenant` for `path`.
+        boolean refuses(int director, String tenant, String path);
+    }
+
+    private volatile Fault fault = Fault.NONE;
     private final Limit limit;
     private final double bytesPerDirector;
     private final TenantLog log = new TenantLog();
@@ -57,7 +66,11 @@ public final class FullDirectors implements FloodedDirectors {
         this.bytesPerDirector = bytesPerSecond / 2.0;
         // The first checks are staggered, as two real processes would not check their queues at the
         // same moment.
-        this.ports = Stream.of(1000, 1400).map(delay -> start(vertx, delay)).toList();
+        this.ports = Stream.of(0, 1).map(index -> start(vertx, index)).toList();
+    }
+
+    public void setFault(Fault next) {
+        fault = next;
     }
 
     @Override
@@ -75,12 +88,14 @@ public final class FullDirectors implements FloodedDirectors {
         return true;
     }
 
-    private int start(Vertx vertx, int firstCheckMillis) {
+    private int start(Vertx vertx, int index) {
         var director = new Director();
-        vertx.setPeriodic(firstCheckMillis, 1000, _ -> director.checkQueue());
+        vertx.setPeriodic(1000L + 400L * index, 1000, _ -> director.checkQueue());
         return vertx.createHttpServer()
                 .requestHandler(request -> request.body().onSuccess(body -> {
-                    boolean taken = body.length() == 0 || director.tryTake(body.length());
+                    boolean taken = body.length() == 0
+                            || (!fault.refuses(index, TenantLog.tenantOf(body), request.uri())
+                                    && director.tryTake(body.length()));
                     log.add(body, taken);
                     answer(request, taken);
                 }))

@@ -18,14 +18,19 @@ public final class TenantLog {
     /// The counts of one tenant.
     ///
     /// @param taken the number of requests that were accepted
-    /// @param receivedBytes the size of all bodies, including those of refused requests
-    public record Entry(long taken, long receivedBytes) {}
+    /// @param received the number of all requests, including refused ones
+    public record Entry(long taken, long received) {}
+
+    /// Returns the tenant that `body` names, or an empty text if it names none.
+    static String tenantOf(Buffer body) {
+        var found = TENANT.matcher(body.getString(0, Math.min(body.length(), SEARCHED_BYTES), "ISO-8859-1"));
+        return found.find() ? found.group(1) : "";
+    }
 
     public synchronized void add(Buffer body, boolean taken) {
-        var found = TENANT.matcher(body.getString(0, Math.min(body.length(), SEARCHED_BYTES), "ISO-8859-1"));
-        var tenant = found.find() ? found.group(1) : "";
+        var tenant = tenantOf(body);
         var before = of(tenant);
-        tenants.put(tenant, new Entry(before.taken + (taken ? 1 : 0), before.receivedBytes + body.length()));
+        tenants.put(tenant, new Entry(before.taken + (taken ? 1 : 0), before.received + 1));
         takenBytes += taken ? body.length() : 0;
     }
 

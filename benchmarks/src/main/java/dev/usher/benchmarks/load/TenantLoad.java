@@ -58,6 +58,8 @@ public final class TenantLoad {
     private double perSecond;
     private long dueNanos;
     private long heldNanos = Ticker.system().nanos();
+    private long refusedNanos = heldNanos;
+    private String path;
     private Counts counts = new Counts(0, 0, 0);
 
     /// Creates a load with the rate 0. While its rate is 0, the load neither sends nor repeats requests.
@@ -67,6 +69,7 @@ public final class TenantLoad {
         this.token = token;
         this.ports = ports;
         this.habits = habits;
+        this.path = habits.grpc ? GRPC_PATH : "/v1/logs";
         this.random = new Random(token.hashCode());
         var options = new HttpClientOptions()
                 .setProtocolVersion(habits.grpc ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1)
@@ -88,6 +91,17 @@ public final class TenantLoad {
     public synchronized void setRate(double requestsPerSecond) {
         perSecond = requestsPerSecond;
         dueNanos = Ticker.system().nanos();
+    }
+
+    /// Lets a load by HTTP send its exports to the path of traces.
+    public synchronized void sendTraces() {
+        path = "/v1/traces";
+    }
+
+    /// Returns the ticker's time at which a refusal other than one for the tenant's share last arrived. If none
+    /// has, returns the time at which this load was created.
+    public synchronized long lastRefusedNanos() {
+        return refusedNanos;
     }
 
     public synchronized Counts counts() {
@@ -115,7 +129,7 @@ public final class TenantLoad {
             return;
         }
         int port = ports.get(random.nextInt(ports.size()));
-        client.request(HttpMethod.POST, port, "127.0.0.1", habits.grpc ? GRPC_PATH : "/v1/logs")
+        client.request(HttpMethod.POST, port, "127.0.0.1", path)
                 .compose(request -> request.putHeader("authorization", "Bearer " + token)
                         .putHeader("content-type", habits.grpc ? "application/grpc" : "application/x-protobuf")
                         .send(export(bytes))
@@ -162,6 +176,7 @@ public final class TenantLoad {
         boolean taken = answer == Answer.TAKEN;
         counts = new Counts(counts.answered + 1, counts.refused + (taken ? 0 : 1), counts.unsent);
         heldNanos = answer == Answer.HELD_BACK ? Ticker.system().nanos() : heldNanos;
+        refusedNanos = answer == Answer.REFUSED ? Ticker.system().nanos() : refusedNanos;
         if (!taken && repeatsLeft > 0) {
             vertx.setTimer(1000L * random.nextInt(1, 4), _ -> send(bytes, repeatsLeft - 1));
         }

@@ -416,9 +416,10 @@ class ReleasedStoresIT {
                 && (recorded == null || Instant.parse(time).isAfter(Instant.parse(recorded.toString())));
     }
 
-    /// The releases up to 0.7.0 did not store their default of this setting, so their rows get the present one.
+    /// The releases up to 0.7.0 did not store their defaults of these settings, so their rows get the present ones.
     private static boolean isChangedDefault(String path, @Nullable Object recorded, @Nullable Object found) {
-        return path.endsWith(".balancing.hash_load_limit") && Objects.equals(recorded, 150) && Objects.equals(found, 0);
+        return path.endsWith(".balancing.hash_load_limit") && Objects.equals(recorded, 150) && Objects.equals(found, 0)
+                || path.endsWith(".balancing.fair_share") && Objects.equals(found, true);
     }
 
     /// Today's answer may have more fields than the recorded one.

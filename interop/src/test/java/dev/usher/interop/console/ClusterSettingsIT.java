@@ -85,14 +85,14 @@ class ClusterSettingsIT extends BrowserTestCase {
         var path = createCluster("weights");
         var form = new FormPage(open(path + "/configuration"));
         form.field("Balancing").selectOption("Consistent hash");
-        form.field("Fair shares").check();
+        form.field("Fair shares").uncheck();
         form.fill("Hash on", "header:x-tenant", "Slow start", "30s", "Weight of weights-2", "25");
         form.assertAccessibleAndFitsAPhone();
         form.save(5);
 
         var saved = api().get(path);
         assertThat(saved.getJsonObject("balancing").encode()).contains("consistent_hash", "header:x-tenant", "30s");
-        assertThat(saved.getJsonObject("balancing").getBoolean("fair_share")).isTrue();
+        assertThat(saved.getJsonObject("balancing").getBoolean("fair_share")).isFalse();
         assertThat(saved.getJsonArray("directors").getJsonObject(1).getInteger("weight"))
                 .isEqualTo(25);
         // In a slow start it is less.

@@ -140,7 +140,7 @@ class ConsoleRemediesIT extends BrowserTestCase {
     }
 
     @Test
-    void fairSharesAreTurnedOnAndTheClusterShowsWhoIsHeldBack() {
+    void theClusterShowsWhoIsHeldBack() {
         createMain("{\"tokens\": {\"enabled\": true}}");
         var heavy = tokenOf("heavy", "<b>acme</b>");
         var light = tokenOf("light", "corner-shop");
@@ -152,10 +152,8 @@ class ConsoleRemediesIT extends BrowserTestCase {
                 .mapToObj(i -> agent(i == 0 ? light : heavy))
                 .toList();
         try {
-            assertThat(finding(form, "the tenant <b>acme</b> sends most")).not().containsText("balancing.");
+            assertThat(finding(form, "the tenant <b>acme</b> must wait")).isVisible();
             assertUsableAndSave(form.page(), "flooded");
-            form.click("Turn on fair shares");
-            form.assertShows("Fair shares are on in main");
             form.page().navigate("/clusters/main");
 
             var rows = form.page().locator("table[aria-label=Tenants] tbody tr");

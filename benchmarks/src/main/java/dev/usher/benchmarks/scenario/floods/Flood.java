@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param limit the rule by which the stub Directors refuse requests; null for real Collectors
 /// @param flooders the number of tenants that together send four times the Directors' capacity
-record Flood(String name, @Nullable Limit limit, Habits habits, int flooders, int eventLoops, int gateways) {
+/// @param trouble the fault that takes the place of a flood; null for a flood
+record Flood(
+        String name,
+        @Nullable Limit limit,
+        Habits habits,
+        int flooders,
+        int eventLoops,
+        int gateways,
+        @Nullable FloodTrouble trouble) {
     private static final int SMALL = 2000;
 
     /// The mean size in bytes of a body that is sent to real Collectors. Small requests would need minutes to
@@ -30,11 +38,24 @@ record Flood(String name, @Nullable Limit limit, Habits habits, int flooders, in
                     new Habits(true, SMALL, true, false),
                     1,
                     1,
-                    2));
+                    2),
+            new Flood("quotas", FloodTrouble.OVER_QUOTAS),
+            new Flood("blocked-traces", FloodTrouble.BLOCKED_TRACES),
+            new Flood("blip", FloodTrouble.BLIP),
+            new Flood("outage", FloodTrouble.OUTAGE),
+            new Flood("bad-director", FloodTrouble.BAD_DIRECTOR));
 
     static final List<Flood> OF_COLLECTORS = List.of(
             new Flood("http-collectors", null, new Habits(false, LARGE, false, false), 1, 1, 1),
             new Flood("grpc-collectors-repeating", null, new Habits(true, LARGE, true, true), 2, 1, 1));
+
+    Flood(String name, @Nullable Limit limit, Habits habits, int flooders, int eventLoops, int gateways) {
+        this(name, limit, habits, flooders, eventLoops, gateways, null);
+    }
+
+    Flood(String name, FloodTrouble trouble) {
+        this(name, Limit.STEADY, new Habits(false, SMALL, false, false), 0, 1, 1, trouble);
+    }
 
     /// Returns how many bytes both Directors together process in a second.
     int bytesPerSecond() {

@@ -54,8 +54,8 @@ final class FloodProxies implements AutoCloseable {
         var ofPlain = startDirectors(flood);
         var ofHaproxy = startDirectors(flood);
         return List.of(
-                new FloodedProxy(flood, "Usher with `fair_share`", vertx, startUsher(flood, ofFair, true), ofFair),
-                new FloodedProxy(flood, "Usher", vertx, startUsher(flood, ofPlain, false), ofPlain),
+                new FloodedProxy(flood, "Usher", vertx, startUsher(flood, ofFair, true), ofFair),
+                new FloodedProxy(flood, "Usher, setting off", vertx, startUsher(flood, ofPlain, false), ofPlain),
                 new FloodedProxy(flood, "HAProxy", vertx, startHaproxy(flood, ofHaproxy), ofHaproxy));
     }
 
@@ -99,7 +99,7 @@ final class FloodProxies implements AutoCloseable {
                             port,
                             directors.ports().getFirst(),
                             directors.ports().getLast(),
-                            fairShare ? "balancing: {fair_share: true}" : "",
+                            fairShare ? "" : "balancing: {fair_share: false}",
                             tokens);
             var file = Files.writeString(folder.resolve(port + ".yaml"), configuration);
             var launcher = options.home().resolve("gateway/bin/usher").toString();

@@ -1,6 +1,7 @@
 package dev.usher.benchmarks.scenario.floods;
 
 import dev.usher.benchmarks.director.FloodedDirectors;
+import dev.usher.benchmarks.director.FullDirectors;
 import dev.usher.benchmarks.load.TenantLoad;
 import dev.usher.benchmarks.load.TenantLoad.Counts;
 import dev.usher.foundation.time.Ticker;
@@ -8,6 +9,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// One proxy in one [Flood], with its tenants and its Directors. *Confined to one thread.*
 final class FloodedProxy {
@@ -43,9 +45,39 @@ final class FloodedProxy {
         this.name = name;
         this.directors = directors;
         this.adminPorts = ports.ofAdmins();
-        this.tenants = FloodProxies.TENANTS.subList(0, 2 + flood.flooders()).stream()
+        var trouble = flood.trouble();
+        var names = trouble == null
+                ? FloodProxies.TENANTS.subList(0, 2 + flood.flooders())
+                : trouble.senders().stream().map(FloodTrouble.Sender::tenant).toList();
+        this.tenants = names.stream()
                 .map(each -> new TenantLoad(vertx, each, FloodProxies.token(each), ports.ofListeners(), flood.habits()))
                 .toList();
+    }
+
+    /// Starts the loads that send around `trouble`.
+    void startSenders(FloodTrouble trouble) {
+        for (int i = 0; i < tenants.size(); i++) {
+            if (trouble.senders().get(i).traces()) {
+                tenants.get(i).sendTraces();
+            }
+            tenants.get(i).setRate(trouble.senders().get(i).perSecond());
+        }
+    }
+
+    void stopSenders() {
+        tenants.forEach(each -> each.setRate(0));
+    }
+
+    void setFault(FullDirectors.Fault fault) {
+        ((FullDirectors) directors).setFault(fault);
+    }
+
+    /// Returns how many requests of all loads were refused, or of those that `trouble` spares.
+    long refused(FloodTrouble trouble, boolean onlyInnocent) {
+        return IntStream.range(0, tenants.size())
+                .filter(i -> !onlyInnocent || trouble.senders().get(i).innocent())
+                .mapToLong(i -> tenants.get(i).counts().refused())
+                .sum();
     }
 
     private List<TenantLoad> quiet() {
@@ -88,7 +120,12 @@ final class FloodedProxy {
         return 100.0 * unsent / (unsent + answered);
     }
 
-    double secondsHeldAfter(long nanos) {
+    /// Returns for how long requests were held back after the last refusal of a Director that a tenant has seen.
+    double secondsHeldAfterRefusals() {
+        long nanos = tenants.stream()
+                .mapToLong(TenantLoad::lastRefusedNanos)
+                .reduce((one, other) -> one - other > 0 ? one : other)
+                .orElseThrow();
         return tenants.stream()
                 .mapToDouble(each -> (each.lastHeldNanos() - nanos) / 1e9)
                 .reduce(0, Math::max);
@@ -116,10 +153,19 @@ final class FloodedProxy {
             var requests = "usher_tenant_requests_total{cluster=\"benchmark\",outcome=\"%s\"," + label + "}";
             compare(metrics, requests.replace("%s", "delivered"), logged.taken(), differences);
             compare(metrics, requests.replace("%s", "refused"), tenant.counts().refused(), differences);
-            if (directors.logsRefusals()) {
-                var bytes = "usher_tenant_bytes_total{cluster=\"benchmark\"," + label + "}";
-                compare(metrics, bytes, logged.receivedBytes(), differences);
-            }
+        }
+        if (directors.logsRefusals()) {
+            // The Directors get each request that is not refused by the gateway itself, and each further offer.
+            long unrelayed = metrics.stream()
+                    .filter(line -> line.startsWith("usher_refused_total{"))
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
+            long further = unrelayed
+                    + tenants.stream()
+                            .mapToLong(each -> directors.log().of(each.name()).received()
+                                    - each.counts().answered())
+                            .sum();
+            compare(metrics, "usher_retries_total{cluster=\"benchmark\"}", further, differences);
         }
         return differences;
     }

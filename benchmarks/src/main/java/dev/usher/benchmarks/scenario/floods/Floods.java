@@ -1,6 +1,7 @@
 package dev.usher.benchmarks.scenario.floods;
 
 import dev.usher.benchmarks.director.FloodedDirectors;
+import dev.usher.benchmarks.director.FullDirectors;
 import dev.usher.benchmarks.process.ChildProcess;
 import dev.usher.benchmarks.process.TemporaryDirectory;
 import dev.usher.benchmarks.proxy.DirectorProcess;
@@ -34,6 +35,8 @@ public final class Floods {
     /// whose figures would not describe the flood that the report names.
     private static final int UNSENT_PERCENT_MAX = 5;
 
+    private static final String HELD_COLUMN = "Last held back after the last refusal, s";
+
     private final FloodOptions options;
     private final JsonArray rows = new JsonArray();
     private final Table table = new Table(
@@ -43,8 +46,10 @@ public final class Floods {
             "Quiet tenants refused, %",
             "The same after " + BEGINNING.toSeconds() + " s, %",
             "Capacity used after " + BEGINNING.toSeconds() + " s, %",
-            "Last held back after the end, s",
+            HELD_COLUMN,
             "Tenants' metrics");
+    private final Table troubles =
+            new Table("Fault", "Proxy", "Requests refused", "Of senders that the fault spares", HELD_COLUMN);
     private final List<String> problems = new ArrayList<>();
 
     private Floods(FloodOptions options) {
@@ -75,7 +80,12 @@ public final class Floods {
         for (var flood : options.floods()) {
             try (var directory = TemporaryDirectory.create("floods");
                     var proxies = new FloodProxies(options, directory.folder())) {
-                measure(proxies.start(flood));
+                var trouble = flood.trouble();
+                if (trouble == null) {
+                    measure(proxies.start(flood));
+                } else {
+                    measure(trouble, proxies.start(flood));
+                }
             }
         }
         var directors = collector == null ? "stub Directors" : "Collectors (" + versionOf(collector) + ")";
@@ -87,7 +97,9 @@ public final class Floods {
                         FloodedDirectors.REQUESTS_PER_SECOND,
                         options.length().toSeconds());
         var name = collector == null ? "floods" : "floods-collectors";
-        var report = new Report(name, "Floods", method, table.toString(), machine, JsonObject.of("rows", rows));
+        boolean onlyFloods = options.floods().stream().allMatch(each -> each.trouble() == null);
+        var tables = onlyFloods ? table.toString() : table + "\n" + troubles;
+        var report = new Report(name, "Floods", method, tables, machine, JsonObject.of("rows", rows));
         if (problems.isEmpty()) {
             report.write(options.out());
         }
@@ -113,8 +125,7 @@ public final class Floods {
         var last = readAfter(options.length().minus(BEGINNING), all);
         all.forEach(each -> each.setFlood(0.2));
         Thread.sleep(AFTER);
-        all.forEach(each -> each.setFlood(0));
-        all.forEach(each -> each.setQuiet(0));
+        all.forEach(FloodedProxy::stopSenders);
         long endNanos = Ticker.system().nanos();
         for (int i = 0; i < all.size(); i++) {
             var proxy = all.get(i);
@@ -129,10 +140,31 @@ public final class Floods {
                     .put(
                             "used_percent",
                             100 * last.get(i).bytesPerSecondSince(settled.get(i)) / proxy.flood.bytesPerSecond())
-                    .put("held_seconds", proxy.secondsHeldAfter(last.get(i).nanos()))
+                    .put("held_seconds", proxy.secondsHeldAfterRefusals())
                     .put("metrics", metrics);
             rows.add(row);
             table.row(row.stream().map(field -> text(field.getValue())).toArray(String[]::new));
+        }
+    }
+
+    private void measure(FloodTrouble trouble, List<FloodedProxy> all) throws InterruptedException {
+        all.forEach(each -> each.startSenders(trouble));
+        Thread.sleep(BEFORE);
+        all.forEach(each -> each.setFault(trouble.newFault()));
+        Thread.sleep(trouble.length());
+        all.forEach(each -> each.setFault(FullDirectors.Fault.NONE));
+        Thread.sleep(AFTER);
+        all.forEach(FloodedProxy::stopSenders);
+        for (var proxy : all) {
+            checkUnsent(proxy);
+            var row = new JsonObject()
+                    .put("flood", proxy.flood.name())
+                    .put("proxy", proxy.name)
+                    .put("refused", proxy.refused(trouble, false))
+                    .put("refused_of_spared", proxy.refused(trouble, true))
+                    .put("held_seconds", proxy.secondsHeldAfterRefusals());
+            rows.add(row);
+            troubles.row(row.stream().map(field -> text(field.getValue())).toArray(String[]::new));
         }
     }
 

@@ -128,7 +128,6 @@ record QuickstartConfigRenderer(
                 .put("type", "managed")
                 .put("tls", new JsonObject().put("enabled", true))
                 .put("directors", new JsonArray(directors))
-                .put("balancing", JsonObject.of("fair_share", true))
                 .put("update", update)
                 .put("access", JsonObject.of("restriction", restriction, "tokens", JsonObject.of("enabled", true)));
     }

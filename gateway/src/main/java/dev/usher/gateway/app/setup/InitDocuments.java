@@ -57,9 +57,6 @@ record InitDocuments(
             Map.entry("listeners.spool", "The spool keeps messages on disk while no Director takes them."),
             Map.entry(
                     "clusters", "The Directors are your collectors. Traffic goes to those that pass the health check."),
-            Map.entry(
-                    "clusters.balancing",
-                    "With fair_share, the heaviest senders wait while the Directors are full, and the others are served."),
             Map.entry("clusters.access.restriction", "Only these addresses, ranges and CIDR blocks may send."));
 
     /// The text of the gateway's file.
@@ -208,7 +205,6 @@ record InitDocuments(
 
     private JsonObject pool(boolean listsToken) {
         var pool = flags.gateway.pool.settings(flags.gateway.service(), flags::pathInFile);
-        pool.put("balancing", pool.getJsonObject("balancing", new JsonObject()).put("fair_share", true));
         if (token != null) {
             var tokens = JsonObject.of("enabled", true);
             var access = pool.getJsonObject("access", new JsonObject());

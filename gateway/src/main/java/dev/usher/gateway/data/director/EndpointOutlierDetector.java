@@ -115,16 +115,6 @@ public final class EndpointOutlierDetector {
         return someRefuse;
     }
 
-    /// Whether some endpoint of the service has lately refused more than a stray few requests.
-    public boolean anyRefuses(long nowNanos) {
-        for (var endpoint : endpoints) {
-            if (endpoint != null && endpoint.refusals.refuses(nowNanos)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /// The endpoints that have just said that they have no room, as a bit set of their indexes.
     public long withoutRoom(long nowNanos) {
         long bits = 0;

@@ -1,348 +1,336 @@
 package dev.usher.gateway.data.policy;
 
+import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which tenants of one cluster must wait, from the first refusals of its Directors until [#isOver] is
-/// true.
+/// Applies the two rules of fair shares to one cluster, from a refusal by its Directors until [#isOver] is true.
 ///
-/// It keeps a limit for the bytes of all tenants together, which [TenantShares] divides. The limit falls to the
-/// [CapacityEstimate] when the Directors push back by refusing requests, and rises while they do not. That is
-/// decided in steps of about a second, which the requests themselves end, so there is no timer. Decision 0075
-/// has the reasons. *Thread-safe:* synchronised.
+/// 1. While the Directors refuse both a heavy tenant and a light one, the heavy one may send [#OVERLOAD] times
+///    what they accept from it.
+/// 2. A light tenant's refused request is offered again.
+///
+/// Each signal of a tenant counts by itself, and the light addresses of a heavy tenant count as light. The
+/// requests themselves end the steps in which that is decided, so there is no timer. Decision 0092 has the
+/// reasons. *Thread-safe:* synchronised.
 public final class FairShare {
-    /// What [#admit] returns for a request that must wait.
-    public static final long HELD_BACK = -1;
+    static final int FLOWS_MAX = 1000;
+    private static final int ADDRESSES_MAX = 2000;
 
-    /// The bytes that are added to each request's body for its head, so that a flood of empty requests has a
-    /// weight.
+    /// With this factor, Directors that refuse up to half of all requests at random hold nobody back.
+    private static final double OVERLOAD = 2;
+
+    /// The least part of its requests that a tenant may send, so that the Directors can show that they have room.
+    private static final double PASSED_PART_MIN = 0.02;
+
+    /// The factors by which a light flow, and a light address of a heavy flow, offer less than the heaviest. Equal
+    /// addresses of a large fleet send so little each that chance alone makes some look half as heavy.
+    private static final int LIGHTER_FLOW = 2;
+
+    private static final int LIGHTER_ADDRESS = 8;
+
+    /// The part of all accepted bytes into which the light tenants must fit. The heavy ones keep the rest.
+    private static final double LIGHT_PART = 0.75;
+
+    /// The part of all offered bytes that may be light in the first [#DOWN_NANOS], when the Directors may not
+    /// have accepted anything yet.
+    private static final double EARLY_LIGHT_PART = 0.125;
+
+    /// The bytes that are added to each body for its head, so that a flood of empty requests has a weight.
     private static final int HEAD_BYTES = 200;
 
-    private static final long STEP_NANOS = Duration.ofSeconds(1).toNanos();
+    /// The number of a heavy tenant's refusals below which they are stray ones, and start neither rule.
+    private static final int REFUSALS_MIN = 10;
 
-    /// The nanoseconds after which a step may end early if there is no limit yet, enough requests were refused,
-    /// and the step already shows the capacity. The limit should start soon, because quiet tenants are refused
-    /// until then.
-    private static final long SHORT_STEP_NANOS = Duration.ofMillis(250).toNanos();
+    /// After its last refusal, a tenant is held back for this part of the time for which it was refused, and at
+    /// most for [#HOLD_NANOS_MAX]. That bounds what the rule adds to a blip or an outage.
+    private static final double HOLD_PART = 0.1;
 
-    /// The least part of a step's requests that the Directors must refuse for the step to count as pushback.
-    private static final double PUSHBACK_PART = 0.02;
+    private static final long HOLD_NANOS_MAX = Duration.ofSeconds(6).toNanos();
+    private static final long STEP_NANOS = Duration.ofMillis(250).toNanos();
 
-    /// The least number of refusals before a limit starts. The refusals must also be at least `START_PART` of
-    /// all answers.
-    private static final int START_REFUSALS = 20;
+    /// The time in which the sums of bytes shrink to a third. It spans several cycles of a memory limiter.
+    private static final double DECAY_NANOS = Duration.ofSeconds(16).toNanos();
 
-    private static final double START_PART = 0.125;
+    /// The time in which what a tenant may send falls to a third at the fastest. Directors that refuse requests
+    /// whatever their load is accept less of a tenant that is held back, which must not soon hold it back further.
+    private static final double FALL_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /// The part of their allowance that held-back tenants get while the Directors' queues are to shrink. It
-    /// applies for the rest of a step in which the Directors have refused such a tenant, and in the step after
-    /// the limit has started or was cut.
-    private static final double DRAINING_PART = 0.6;
+    /// The time without an accepted request after which the cluster counts as down, and neither rule applies.
+    private static final long DOWN_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /// The greatest number of recent cuts of the limit at which held-back tenants still get only
-    /// [#DRAINING_PART] of their allowance. After more cuts, shorter queues have not helped, and the tenants
-    /// get their whole allowance.
-    private static final int DRAINING_CUTS_MAX = 2;
+    /// The time for which a refusal or a silent sender is remembered.
+    private static final long MEMORY_NANOS = Duration.ofSeconds(20).toNanos();
 
-    /// The most by which the limit rises in one step, as a part of the limit, or of the highest mean rate that
-    /// the Directors have taken if that is more. A gateway whose limit rose faster would take the capacity from
-    /// another one.
-    private static final double RISE_MAX = 0.05;
+    /// The time for which a tenant is reported after it was held back.
+    private static final long REPORT_NANOS = Duration.ofSeconds(4).toNanos();
 
-    /// The number of steps without pushback in which the limit's rise grows from nothing to [#RISE_MAX]. So the
-    /// limit stays near the capacity for long, and still follows a capacity that has grown.
-    private static final double RAMP_STEPS = 40;
+    /// The pauses before the further offers of one request.
+    private static final List<Duration> PAUSES = Stream.of(50, 100, 200, 350, 500, 600, 700, 700, 800)
+            .map(Duration::ofMillis)
+            .toList();
 
-    /// The nanoseconds after a limit's start in which the estimate rests on few answers, and can be far too low.
-    private static final long EARLY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final Comparator<Sums> LIGHTEST_FIRST = Comparator.comparingDouble(each -> each.offered);
 
-    /// The number of [#RAMP_STEPS] that are skipped after a cut within [#EARLY_NANOS], so that the limit soon
-    /// finds the capacity again.
-    private static final int EARLY_SKIPPED_STEPS = 30;
+    public enum Admission {
+        HELD_BACK,
+        PASSED,
+        /// The request passes, and may be offered again if a Director refuses it.
+        LIGHT
+    }
 
-    /// The least part by which a cut lowers the limit, for each recent cut before it, so that the limit follows
-    /// a falling capacity. It applies if the Directors refuse some requests while they take others, and a cut
-    /// at most halves the limit.
-    private static final double CUT = 0.03;
-
-    /// The nanoseconds without a taken request after which the Directors count as down, so that no tenant is
-    /// held back.
-    private static final long DOWN_NANOS = Duration.ofSeconds(2).toNanos();
-
-    /// The nanoseconds for which no tenant must have been held back for the limit to end, at a step without
-    /// pushback.
-    private static final long UNUSED_NANOS = Duration.ofSeconds(5).toNanos();
-
-    /// The nanoseconds after which the measuring ends if the Directors have taken no request, or if there was
-    /// no pushback and no limit is holding a tenant back.
-    private static final long OVER_NANOS = Duration.ofSeconds(15).toNanos();
-
-    /// The seconds for which a limit must have lasted before the mean rate that the Directors take under it is
-    /// used.
-    private static final double MEAN_SECONDS_MIN = 3;
-
-    /// The nanoseconds for which no limit starts after two limits in a row were each given up within this same
-    /// time.
-    private static final long PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
-
-    /// What the end of a request says about the cluster's capacity.
     public enum Answer {
         TAKEN,
-        /// A Director had no room, while the cluster as a whole was not full.
+        /// A Director had no room.
         REFUSED,
-        /// A Director had no room, and all Directors of the service were full.
-        REFUSED_BY_FULL_CLUSTER,
-        /// The end of the request says nothing about the capacity, as with a 429 that may be about one
-        /// tenant's quota.
-        OTHER
+        /// The request has turned out to be a stream, and so its signal is never held back.
+        STREAM
     }
 
-    /// A request that has ended.
+    /// The origin of a request.
     ///
-    /// @param director the index of the request's Director in the cluster; 0 if it had none or several
-    /// @param chargedBytes what [#admit] has returned for the request, or 0 if that method was not called
-    public record Request(Tenant tenant, int director, long bodyBytes, long chargedBytes) {}
+    /// @param signal a hash of the request's service and path
+    public record Sender(Tenant tenant, long signal, IpAddress address) {}
 
-    private final boolean enforced;
-    private final TenantShares tenants = new TenantShares();
-    private CapacityEstimate capacity;
+    private record Key(Tenant tenant, long signal) {}
 
-    /// The bytes that all tenants together may send in a second, which `allowance` gives for each tenant. Both
-    /// are 0 while there is no limit.
-    private double limit;
+    /// The decaying sums of the bytes that were offered and accepted. A newcomer is light until the next step.
+    private static class Sums {
+        double offered;
+        double accepted;
+        boolean light = true;
+        long seenNanos;
 
-    private volatile double allowance;
+        /// The number of refusals since `firstRefusedNanos`. A pause of [#MEMORY_NANOS] resets it.
+        long refusals;
 
-    /// The limit without its latest cuts, in bytes a second: its value at its start, or after the last step
-    /// without pushback.
-    private double uncutLimit;
+        long firstRefusedNanos;
+        long lastRefusedNanos;
 
-    private long stepStartNanos;
+        void add(long bytes, boolean taken, long nowNanos) {
+            offered += bytes;
+            accepted += taken ? bytes : 0;
+            seenNanos = nowNanos;
+        }
 
-    /// Whether the Directors have, in this step, refused a request of a tenant that was lately held back.
-    private boolean refusedHeldTenant;
+        void onRefused(long nowNanos) {
+            firstRefusedNanos = refusals++ == 0 ? nowNanos : firstRefusedNanos;
+            lastRefusedNanos = nowNanos;
+        }
 
-    /// Whether the Directors refused a request in the previous step after they had been taking requests for a
-    /// while. It is kept because they may have begun to refuse only in that step's last moments.
-    private boolean wasRefusingWhileTaking;
-
-    /// Whether the cluster was full at the last refusal.
-    private boolean clusterFull;
-
-    /// The number of refused requests since the measuring began or the last limit ended. `answers` counts the
-    /// taken and the refused requests of the same time.
-    private long refusals;
-
-    private long answers;
-
-    /// The number of steps without pushback since the limit started or was last cut. Each such step also takes
-    /// half a cut from `cuts`, the number of recent cuts.
-    private int calmSteps;
-
-    private double cuts;
-
-    /// Whether the last cut of the limit came within [#EARLY_NANOS] of its start.
-    private boolean wasCutEarly;
-
-    /// The bytes that the Directors have taken since the limit started. `provenRate` is the highest mean of
-    /// these bytes so far, in bytes a second.
-    private long takenBytes;
-
-    private double provenRate;
-
-    private boolean hasFailedToHelp;
-    private long limitedSinceNanos;
-    private long heldNanos;
-    private long pushbackNanos;
-    private long pausedUntilNanos;
-    private @Nullable Tenant dominant;
-
-    /// Starts to measure a cluster, without a limit yet.
-    ///
-    /// @param enforced false to hold nobody back, and only to find the [#dominant] tenant
-    public FairShare(boolean enforced, long nowNanos) {
-        this.enforced = enforced;
-        this.capacity = new CapacityEstimate(nowNanos);
-        this.stepStartNanos = nowNanos;
-        this.pushbackNanos = nowNanos;
-        this.pausedUntilNanos = nowNanos;
+        /// Lets the sums decay, and returns whether the sender has been silent for long enough to be forgotten.
+        boolean age(double factor, long nowNanos) {
+            offered *= factor;
+            accepted *= factor;
+            refusals = nowNanos - lastRefusedNanos < MEMORY_NANOS ? refusals : 0;
+            return nowNanos - seenNanos >= MEMORY_NANOS;
+        }
     }
 
-    public boolean isEnforced() {
-        return enforced;
+    /// One signal of one tenant.
+    private static final class Flow extends Sums {
+        final Map<IpAddress, Sums> addresses = new HashMap<>();
+        boolean streams;
+
+        /// The size of the last request, which stands in for that of a request whose body is never read.
+        long requestBytes;
+
+        /// The part of its requests that the flow may send. Each request adds it to `credit`, and passes for 1.
+        double passedPart = 1;
+
+        double credit;
+
+        /// The highest recent mean of the bytes that were accepted from the flow's heavy addresses in a second.
+        double provenRate;
+
+
+        @Nullable
+        Long heldNanos;
+
+        boolean isStillRefused(long nowNanos) {
+            double holdNanos = Math.min(HOLD_NANOS_MAX, HOLD_PART * (lastRefusedNanos - firstRefusedNanos));
+            return refusals >= REFUSALS_MIN && nowNanos - lastRefusedNanos < holdNanos;
+        }
     }
 
-    /// Decides whether a new request of `tenant` may pass. Under a limit, the request passes whole if the
-    /// tenant has not overdrawn its allowance, or if the Directors seem to be down. As the request's size may
-    /// be unknown, the tenant is charged the size of its last request, and [#onEnded] corrects that.
+    private final Map<Key, Flow> flows = new HashMap<>();
+    private final long startNanos;
+    private long stepNanos;
+    private long takenNanos;
+    private long refusedNanos;
+    private int addressCount;
+    private boolean refusesHeavy;
+
+    public FairShare(long nowNanos) {
+        startNanos = nowNanos;
+        stepNanos = nowNanos;
+        takenNanos = nowNanos;
+        refusedNanos = nowNanos;
+    }
+
+    /// Returns the pause before a light tenant's request is offered again, or null if it has had all its offers.
     ///
-    /// @return the bytes that were charged, which are 0 without a limit, or [#HELD_BACK]
-    public synchronized long admit(Tenant tenant, long nowNanos) {
+    /// @param furtherOffers how often the request was offered again so far
+    public static @Nullable Duration pauseAfter(int furtherOffers) {
+        return furtherOffers < PAUSES.size() ? PAUSES.get(furtherOffers) : null;
+    }
+
+    /// Decides whether a new request may go to a Director.
+    public synchronized Admission admit(Sender sender, long nowNanos) {
         endStepIfDue(nowNanos);
-        if (limit == 0) {
-            return 0;
+        var flow = flows.get(new Key(sender.tenant, sender.signal));
+        var address = flow == null ? null : flow.addresses.get(sender.address);
+        boolean isNewAddress = address == null && sender.tenant.name() != null && addressCount < ADDRESSES_MAX;
+        if (flow == null || flow.light || isNewAddress || (address != null && address.light)) {
+            return refusesHeavy ? Admission.LIGHT : Admission.PASSED;
         }
-        var share = tenants.of(tenant, nowNanos);
-        if (!share.isInDebt(allowanceOf(share, nowNanos), nowNanos)) {
-            share.charge(share.requestBytes);
-            return share.requestBytes;
+        flow.credit += flow.isStillRefused(nowNanos) ? flow.passedPart : 1;
+        if (flow.credit >= 1) {
+            flow.credit--;
+            return Admission.PASSED;
         }
-        if (capacity.nanosSinceTaken(nowNanos) >= DOWN_NANOS) {
-            return 0;
+        flow.heldNanos = nowNanos;
+        flow.add(flow.requestBytes, false, nowNanos);
+        if (address != null) {
+            address.add(flow.requestBytes, false, nowNanos);
         }
-        share.onHeld(nowNanos);
-        heldNanos = nowNanos;
-        return HELD_BACK;
+        return Admission.HELD_BACK;
     }
 
-    /// Returns the bytes that one tenant may send in a second. Pushback costs only the tenants that are held back
-    /// already, because cuts in a row may overshoot, or may not help at all.
-    private double allowanceOf(TenantShares.Share share, long nowNanos) {
-        if (!share.wasHeld(nowNanos)) {
-            return Math.max(allowance, uncutLimit / tenants.size());
-        }
-        boolean drains = (refusedHeldTenant || calmSteps == 0) && cuts <= DRAINING_CUTS_MAX;
-        return drains ? DRAINING_PART * allowance : allowance;
-    }
-
-    /// Records the end of a request that was not held back.
-    public synchronized void onEnded(Request request, Answer answer, long nowNanos) {
+    /// Records a Director's answer.
+    ///
+    /// @param bodyBytes the size of the request's body; negative if the request is offered again, as only its last
+    ///     offer counts in the sums
+    public synchronized void onAnswer(Sender sender, Answer answer, long bodyBytes, long nowNanos) {
         endStepIfDue(nowNanos);
-        var share = tenants.of(request.tenant, nowNanos);
-        long bytes = HEAD_BYTES + request.bodyBytes;
-        switch (answer) {
-            case TAKEN -> {
-                share.onSent(bytes);
-                share.charge(bytes - request.chargedBytes);
-                share.requestBytes = bytes;
-                capacity.onTaken(request.director, bytes, nowNanos);
-                takenBytes += bytes;
-                answers++;
-            }
-            case REFUSED, REFUSED_BY_FULL_CLUSTER -> {
-                // A Director may refuse a request before its body has arrived.
-                long refusedBytes = Math.max(bytes, share.requestBytes);
-                share.onSent(refusedBytes);
-                share.onRefused(nowNanos);
-                capacity.onRefused(request.director, refusedBytes);
-                refusals++;
-                answers++;
-                refusedHeldTenant |= share.wasHeld(nowNanos);
-                clusterFull = answer == Answer.REFUSED_BY_FULL_CLUSTER;
-            }
-            case OTHER -> {}
+        var flow = flowOf(sender);
+        var address = flow.addresses.get(sender.address);
+        if (address == null && sender.tenant.name() != null && addressCount < ADDRESSES_MAX) {
+            address = new Sums();
+            address.light = !flow.addresses.isEmpty();
+            flow.addresses.put(sender.address, address);
+            addressCount++;
         }
+        long bytes = bodyBytes < 0 ? 0 : HEAD_BYTES + bodyBytes;
+        if (answer == Answer.TAKEN) {
+            flow.requestBytes = bytes;
+            takenNanos = nowNanos;
+        } else if (answer == Answer.REFUSED) {
+            // A Director may refuse a request before its body has arrived.
+            bytes = bodyBytes == 0 ? Math.max(bytes, flow.requestBytes) : bytes;
+            refusedNanos = nowNanos;
+        }
+        flow.streams |= answer == Answer.STREAM;
+        for (var sums : address == null ? List.of(flow) : List.of(flow, address)) {
+            sums.add(answer == Answer.STREAM ? 0 : bytes, answer == Answer.TAKEN, nowNanos);
+            if (answer == Answer.REFUSED) {
+                sums.onRefused(nowNanos);
+            }
+        }
+    }
+
+    /// Returns the sender's flow. A full table forgets its lighter half, so a flood is found among any number of
+    /// tenants.
+    private Flow flowOf(Sender sender) {
+        var key = new Key(sender.tenant, sender.signal);
+        if (flows.size() == FLOWS_MAX && !flows.containsKey(key)) {
+            flows.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue(LIGHTEST_FIRST))
+                    .limit(FLOWS_MAX / 2)
+                    .map(Map.Entry::getKey)
+                    .toList()
+                    .forEach(flows::remove);
+        }
+        return flows.computeIfAbsent(key, _ -> new Flow());
     }
 
     private void endStepIfDue(long nowNanos) {
-        long stepNanos = nowNanos - stepStartNanos;
-        boolean urgent = limit == 0 && refusals >= START_REFUSALS && capacity.isSteady(stepNanos, nowNanos);
-        if (stepNanos < (urgent ? SHORT_STEP_NANOS : STEP_NANOS)) {
+        if (nowNanos - stepNanos < STEP_NANOS) {
             return;
         }
-        var step = capacity.endStep(stepNanos, nowNanos);
-        tenants.age(stepNanos / 1e9, nowNanos);
-        boolean pushback = step.refusedPart() >= PUSHBACK_PART;
-        pushbackNanos = pushback ? stepStartNanos : pushbackNanos;
-        if (limit > 0) {
-            adjustLimit(step, pushback, nowNanos);
-        } else if (pushback && (step.refusedWhileTaking() || wasRefusingWhileTaking) && isUnfair(nowNanos)) {
-            dominant = tenants.dominant();
-            startLimit(step, nowNanos);
-        }
-        stepStartNanos = nowNanos;
-        refusedHeldTenant = false;
-        wasRefusingWhileTaking = step.refusedWhileTaking();
+        double factor = Math.exp((stepNanos - nowNanos) / DECAY_NANOS);
+        double provenFactor = Math.exp((stepNanos - nowNanos) / FALL_NANOS);
+        stepNanos = nowNanos;
+        flows.values().removeIf(flow -> flow.age(factor, nowNanos));
+        markLight(flows.values(), LIGHTER_FLOW, nowNanos);
+        var refusedLight = flows.entrySet().stream()
+                .filter(each -> each.getValue().light && each.getValue().refusals > 0)
+                .map(each -> each.getKey().tenant)
+                .distinct()
+                .limit(2)
+                .toList();
+        boolean down = nowNanos - takenNanos >= DOWN_NANOS;
+        addressCount = 0;
+        refusesHeavy = false;
+        flows.forEach((key, flow) -> {
+            flow.addresses.values().removeIf(address -> address.age(factor, nowNanos));
+            addressCount += flow.addresses.size();
+            flow.passedPart = 1;
+            flow.provenRate *= provenFactor;
+            if (!flow.light && !down) {
+                refusesHeavy |= flow.refusals >= REFUSALS_MIN;
+                limit(flow, refusedLight.stream().anyMatch(other -> !other.equals(key.tenant)), nowNanos);
+            }
+        });
     }
 
-    /// Whether the cluster is full, has refused enough requests for a limit to start, and has lately refused
-    /// both its heaviest tenant and a light one.
-    private boolean isUnfair(long nowNanos) {
-        return clusterFull
-                && refusals >= Math.max(START_REFUSALS, START_PART * answers)
-                && tenants.hasRefusedHeavyAndLight(nowNanos);
-    }
-
-    private void startLimit(CapacityEstimate.Result step, long nowNanos) {
-        if (enforced && nowNanos - pausedUntilNanos >= 0) {
-            limit = step.bytesPerSecond();
-            uncutLimit = limit;
-            allowance = tenants.divide(limit, nowNanos);
-            tenants.cancelCreditAbove(allowance, nowNanos);
-            heldNanos = nowNanos;
-            calmSteps = 0;
-            cuts = 0;
-            wasCutEarly = false;
-            limitedSinceNanos = nowNanos;
-            takenBytes = 0;
-            provenRate = 0;
+    /// Marks as light those that offer less than the heaviest by `factor`, and that fit into what the Directors
+    /// accept together with all lighter ones.
+    private void markLight(Collection<? extends Sums> all, int factor, long nowNanos) {
+        double room = LIGHT_PART * all.stream().mapToDouble(each -> each.accepted).sum();
+        if (nowNanos - startNanos < DOWN_NANOS) {
+            room = Math.max(room, EARLY_LIGHT_PART * all.stream().mapToDouble(each -> each.offered).sum());
         }
-    }
-
-    private void adjustLimit(CapacityEstimate.Result step, boolean pushback, long nowNanos) {
-        if (!pushback) {
-            calmSteps++;
-            double ramp = Math.min(1, (calmSteps + (wasCutEarly ? EARLY_SKIPPED_STEPS : 0)) / RAMP_STEPS);
-            // The rise is a part of the proven rate if that is higher, so that a gateway regains the
-            // capacity that it has lost to another one or in an outage.
-            limit += Math.max(limit, provenRate) * RISE_MAX * ramp * ramp;
-            uncutLimit = limit;
-            cuts = Math.max(0, cuts - 0.5);
-        } else if (refusedHeldTenant) {
-            double part = step.refusedWhileTaking() ? Math.max(0.5, 1 - CUT * cuts++) : 1;
-            limit = Math.clamp(step.bytesPerSecond(), limit / 2, limit * part);
-            wasCutEarly = nowNanos - limitedSinceNanos < EARLY_NANOS;
-            calmSteps = 0;
-        }
-        double seconds = (nowNanos - limitedSinceNanos) / 1e9;
-        provenRate = seconds < MEAN_SECONDS_MIN ? 0 : Math.max(provenRate, takenBytes / seconds);
-        if (limit < provenRate / 2) {
-            giveUp(nowNanos);
-        } else if ((nowNanos - heldNanos >= UNUSED_NANOS && !pushback) || tenants.size() < 2) {
-            endLimit();
-        } else {
-            allowance = tenants.divide(limit, nowNanos);
+        var sorted = all.stream().sorted(LIGHTEST_FIRST).toList();
+        for (Sums each : sorted) {
+            room -= each.offered;
+            each.light = room >= 0 && factor * each.offered <= sorted.getLast().offered;
         }
     }
 
-    /// Ends a limit under which the Directors refuse requests at half the load that they have taken before. Either
-    /// their capacity has collapsed, which a new estimate shows at once, or the load is not what makes them refuse.
-    private void giveUp(long nowNanos) {
-        endLimit();
-        capacity = new CapacityEstimate(nowNanos);
-        boolean failedSoon = nowNanos - limitedSinceNanos < PAUSE_NANOS;
-        pausedUntilNanos = nowNanos + (hasFailedToHelp && failedSoon ? PAUSE_NANOS : 0);
-        hasFailedToHelp = failedSoon;
-    }
-
-    private void endLimit() {
-        limit = 0;
-        allowance = 0;
-        refusals = 0;
-        answers = 0;
-    }
-
-    /// Returns the bytes that each tenant may send in a second, or 0 if there is no limit. It takes no lock.
-    public double allowance() {
-        return allowance;
+    /// Sets the part of its requests that a heavy flow may send from its heavy addresses.
+    ///
+    /// @param crowdsOthers whether the Directors have refused a light flow of another tenant
+    private void limit(Flow flow, boolean crowdsOthers, long nowNanos) {
+        markLight(flow.addresses.values(), LIGHTER_ADDRESS, nowNanos);
+        boolean crowds = crowdsOthers;
+        double offered = flow.offered;
+        double accepted = flow.accepted;
+        for (var address : flow.addresses.values()) {
+            if (address.light) {
+                crowds |= address.refusals > 0;
+                offered -= address.offered;
+                accepted -= address.accepted;
+            }
+        }
+        // The sums stand for this many seconds. A mean of less than one second says too little to be kept.
+        double seconds = -Math.expm1((startNanos - nowNanos) / DECAY_NANOS) * DECAY_NANOS / 1e9;
+        flow.provenRate = seconds < 1 ? 0 : Math.max(flow.provenRate, accepted / seconds);
+        accepted = Math.max(accepted, flow.provenRate * seconds);
+        // A flow that was never accepted takes no room, and may be a gRPC stream.
+        if (crowds && flow.requestBytes > 0 && !flow.streams && offered > 0) {
+            flow.passedPart = Math.clamp(OVERLOAD * accepted / offered, PASSED_PART_MIN, 1);
+        }
     }
 
     /// Returns the tenants that were held back in the last seconds, the heaviest first.
     public synchronized List<Tenant> held(long nowNanos) {
-        return tenants.held(nowNanos);
+        return flows.entrySet().stream()
+                .filter(each -> each.getValue().heldNanos instanceof Long held && nowNanos - held < REPORT_NANOS)
+                .sorted(Map.Entry.comparingByValue(LIGHTEST_FIRST.reversed()))
+                .map(each -> each.getKey().tenant)
+                .distinct()
+                .toList();
     }
 
-    /// Returns the tenant that sent more than all others together when the full cluster, without a limit, was
-    /// last found to refuse a light tenant. Returns null if there was no such tenant.
-    public synchronized @Nullable Tenant dominant() {
-        return dominant;
-    }
-
-    /// Whether the measuring can end and this object be dropped, because the cluster has had room for a while,
-    /// or has taken no request for a while.
+    /// Whether the Directors have refused nothing for so long that this object can be dropped.
     public synchronized boolean isOver(long nowNanos) {
-        return capacity.nanosSinceTaken(nowNanos) >= OVER_NANOS
-                || (nowNanos - pushbackNanos >= OVER_NANOS && (limit == 0 || nowNanos - heldNanos >= OVER_NANOS));
+        return nowNanos - refusedNanos >= MEMORY_NANOS;
     }
 }

@@ -152,8 +152,7 @@ public final class DataPlane {
         });
     }
 
-    /// Returns the findings that name the tenants which are held back, and those that flood a cluster without
-    /// fair shares.
+    /// Returns the findings that name the tenants which are held back.
     public List<Finding> fairShareFindings() {
         return process.fairShares.findings();
     }

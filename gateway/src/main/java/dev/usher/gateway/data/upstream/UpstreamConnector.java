@@ -167,12 +167,8 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                     routed, request, service.rotation().cluster(), true));
         }
         exchange.compareAnswerBy(service.endpoints().peers, owner == null ? query.bindingKey() : 0);
-        var charge = exchange.shareCharge;
-        long withoutRoom = charge == null ? 0 : service.endpoints().withoutRoom(exchange.eventNanos());
+        long withoutRoom = exchange.furtherOffers == null ? 0 : service.endpoints().withoutRoom(exchange.eventNanos());
         var choice = service.picker().choose(query.withoutRoomAt(withoutRoom));
-        if (charge != null) {
-            charge.expectsRoom = choice.picked() >= 0 && (withoutRoom & 1L << choice.picked()) == 0;
-        }
         exchange.summary().setChoice(choice);
         return sessions == null || owner != null || tried.any()
                 ? choice.picked()
@@ -207,7 +203,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         if (failure != null) {
             return failure;
         }
-        if (exchange.triedDirectors().any()) {
+        var tried = exchange.triedDirectors();
+        boolean wasOnlyRefused = exchange.furtherOffers != null && exchange.furtherOffers.any() && tried.all() == 0;
+        if (tried.any() && !wasOnlyRefused) {
             return RejectionCause.DIRECTOR_RESET;
         }
 

@@ -2924,7 +2924,7 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, binary_gelf, channel_moved, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted, service_missing, spool_faulty or rollout_running; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep duplicate_sidecar, gateway_isolated, reload_rejected, list_ambiguous, fair_share_off, senders_locked_out, certificate_changed, issuer_unavailable, token_expiring or certificate_expiring"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, binary_gelf, channel_moved, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted, service_missing, spool_faulty or rollout_running; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep duplicate_sidecar, gateway_isolated, reload_rejected, list_ambiguous, senders_locked_out, certificate_changed, issuer_unavailable, token_expiring or certificate_expiring"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
         ended: {type: boolean, description: "It happened in the last minute, and has stopped"}
@@ -2947,7 +2947,7 @@ components:
       type: object
       required: [kind, name]
       properties:
-        kind: {enum: [revert, undrain, enable_director, enable_cluster, extend_token, enable_fair_share]}
+        kind: {enum: [revert, undrain, enable_director, enable_cluster, extend_token]}
         name: {type: string, description: The object that it changes}
         id: {type: string, description: "That of the activity entry, or of the token"}
     SearchResults:
@@ -3426,7 +3426,7 @@ components:
         handed_over: {type: integer, description: Exchanges that a Director served to their end}
         failed: {type: integer, description: "Exchanges that the gateway ended with an error, or that a Director answered with 5xx"}
         retried: {type: integer, description: Attempts at another Director}
-        possibly_duplicated: {type: integer, description: Attempts that broke off after data was sent}
+        possibly_duplicated: {type: integer, description: Attempts that broke off after data was sent or whose refusal was followed by a further offer}
         longest_wait_ms: {type: integer, description: The longest time from a complete request to the start of its response}
         messages:
           type: object

@@ -43,7 +43,6 @@ class SettingsLevelsTest {
             "balancing.circuit_breaker.failures",
             "balancing.circuit_breaker.max_in_flight",
             "balancing.drain_linger",
-            "balancing.fair_share",
             "balancing.hash_load_limit",
             "balancing.hash_on",
             "balancing.local_zone_min_percent",
@@ -188,6 +187,17 @@ class SettingsLevelsTest {
                 {"balancing": {"policy": "consistent_hash"}}""");
 
         assertThat(SampleSettings.stored(policies).encode()).contains("\"hash_load_limit\":0");
+    }
+
+    /// The previous release takes a stored `true` for its own rule, and drops a stored `false`.
+    @Test
+    void fairSharesAreStoredOnlyIfTheyAreOff() {
+        var off = SampleSettings.parse("""
+                {"balancing": {"fair_share": false}}""");
+
+        assertThat(SampleSettings.stored(SampleSettings.parse("{}")).encode()).doesNotContain("fair_share");
+        assertThat(SampleSettings.stored(off).encode()).contains("\"fair_share\":false");
+        assertThat(SettingsLevels.LEVELS).containsEntry("balancing.fair_share", Since.THIS_RELEASE);
     }
 
     @Test

@@ -1,22 +1,24 @@
 package dev.usher.gateway.data.policy;
 
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.policy.FairShare.Admission;
 import dev.usher.gateway.data.policy.FairShare.Answer;
+import dev.usher.gateway.data.policy.FairShare.Sender;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
-import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Agents, gateways with a [FairShare], and two Directors on a simulated clock. Times are in seconds.
+/// Agents, gateways with a [FairShare], and Directors on a simulated clock. Times are in seconds.
 final class SimulatedFlood {
-    /// The mean size of a body, and the number of such bodies that both Directors together take in a second.
+    /// The mean size of a body, and the number of such bodies that all Directors together take in a second.
     static final int BODY_BYTES = 10_000;
 
     static final int CAPACITY = 100;
-
-    private static final double BYTES_PER_DIRECTOR = BODY_BYTES * CAPACITY / 2.0;
 
     /// The clock overflows during a run.
     private static final long START_NANOS = Long.MAX_VALUE - 20_000_000_000L;
@@ -24,116 +26,118 @@ final class SimulatedFlood {
     enum Limit {
         /// A Director refuses what exceeds its rate, with four seconds' worth ahead.
         STEADY,
-        /// The same with one second's worth ahead.
-        ONE_SECOND,
         /// The same with half a second's worth ahead.
         TIGHT,
         /// A Director looks at its queue once a second, and refuses everything while the queue is too long.
         WHOLE_SECONDS,
-        /// The same, but both Directors refuse in the same seconds.
-        WHOLE_SECONDS_TOGETHER
+        /// The same, but all Directors refuse in the same seconds.
+        WHOLE_SECONDS_TOGETHER,
+        /// A Director refuses while the requests of about the last second exceed its rate, refused ones included.
+        COUNTS_REFUSALS
     }
 
-    final Random random;
     final List<Agent> agents = new ArrayList<>();
-    boolean enforced = true;
-    boolean down;
-
-    /// The part of all requests that the Directors refuse whatever their load is.
-    double flakiness;
-
+    final List<Director> directors;
+    final Limit limit;
+    boolean enabled = true;
     double lastHeld = -1;
+    double lastRefusedByDirector = -1;
 
-    private final Limit limit;
+    private final Random random;
     private final @Nullable FairShare[] gateways;
-    private final Director[] directors;
     private final PriorityQueue<Event> events = new PriorityQueue<>(Comparator.comparingDouble(Event::time));
     private double now;
     private double countedSince;
 
     private record Event(double time, Runnable action) {}
 
-    /// One tenant, whose requests arrive at random times.
+    private record Request(Agent agent, int bytes, int repeatsLeft, int gateway) {}
+
+    /// One sender, whose requests arrive at random times. They are the same with and without fair shares.
     final class Agent {
-        final Tenant tenant = new Tenant("t" + agents.size(), null);
-        IntSupplier bodyBytes = () -> BODY_BYTES;
+        final Random arrivals = new Random(random.nextLong());
+        Sender sender = sender("t" + agents.size(), 0, 1);
+        int bodyBytes = BODY_BYTES;
+        boolean unequal;
         double perSecond;
         boolean repeats;
 
-        /// Whether the Directors answer all its requests with 429.
-        boolean overQuota;
+        /// The requests that the Directors take from this Agent in a second; they answer the others with 503.
+        double quota = Double.MAX_VALUE;
 
         long sent;
         long held;
         long refused;
+        long refusedOffers;
         long takenBytes;
+        private double quotaUsedUntil;
 
         private void sendAtRandom() {
-            after(random.nextExponential() / perSecond, () -> {
+            after(arrivals.nextExponential() / perSecond, () -> {
                 send();
                 sendAtRandom();
             });
         }
 
         void send() {
-            attempt(this, bodyBytes.getAsInt(), repeats ? 3 : 0);
-        }
-    }
-
-    private final class Director {
-        double queuedBytes;
-        double drained;
-        boolean refusing;
-        double lastTaken = -100;
-        double lastRefused = -100;
-        boolean tookAfterRefusal;
-
-        void drain() {
-            queuedBytes = Math.max(0, queuedBytes - (now - drained) * BYTES_PER_DIRECTOR);
-            drained = now;
+            arrive(this, (int) (bodyBytes * (unequal ? arrivals.nextDouble(0.1, 1.9) : 1)), repeats ? 3 : 0);
         }
 
-        boolean take(int bytes) {
-            drain();
-            boolean hasRoom = switch (limit) {
-                case STEADY -> queuedBytes < 4 * BYTES_PER_DIRECTOR;
-                case ONE_SECOND -> queuedBytes < BYTES_PER_DIRECTOR;
-                case TIGHT -> queuedBytes < BYTES_PER_DIRECTOR / 2;
-                case WHOLE_SECONDS, WHOLE_SECONDS_TOGETHER -> !refusing;
-            };
-            if (!hasRoom || down || random.nextDouble() < flakiness) {
-                tookAfterRefusal &= refuses();
-                lastRefused = now;
+        private boolean takeFromQuota() {
+            if (quota == 0 || quotaUsedUntil > now + 1) {
                 return false;
             }
-            queuedBytes += bytes;
-            lastTaken = now;
-            tookAfterRefusal = true;
+            quotaUsedUntil = Math.max(now, quotaUsedUntil) + 1 / quota;
             return true;
         }
 
-        boolean hasNoRoom() {
-            return now - lastRefused < 1;
-        }
-
-        boolean refuses() {
-            return now - lastRefused < 10;
-        }
-
-        boolean isFull() {
-            return refuses() && tookAfterRefusal && now - lastTaken < 10;
+        long failed() {
+            return held + refused;
         }
     }
 
-    SimulatedFlood(Random random, Limit limit, int gatewayCount) {
-        this.random = random;
+    final class Director {
+        /// The part of all requests that the Director refuses whatever its load is.
+        double flakiness;
+
+        private double queuedSeconds;
+        private double drained;
+        private boolean refusing;
+        private double lastRefused = -100;
+
+        private void drain() {
+            queuedSeconds = limit == Limit.COUNTS_REFUSALS
+                    ? queuedSeconds * Math.exp(drained - now)
+                    : Math.max(0, queuedSeconds - (now - drained));
+            drained = now;
+        }
+
+        private boolean take(Request request) {
+            drain();
+            boolean hasRoom = switch (limit) {
+                case STEADY -> queuedSeconds < 4;
+                case TIGHT -> queuedSeconds < 0.5;
+                case COUNTS_REFUSALS -> queuedSeconds < 1;
+                case WHOLE_SECONDS, WHOLE_SECONDS_TOGETHER -> !refusing;
+            };
+            boolean taken = hasRoom && random.nextDouble() >= flakiness && request.agent.takeFromQuota();
+            if (taken || limit == Limit.COUNTS_REFUSALS) {
+                queuedSeconds += (double) request.bytes * directors.size() / (BODY_BYTES * CAPACITY);
+            }
+            lastRefused = taken ? lastRefused : now;
+            return taken;
+        }
+    }
+
+    SimulatedFlood(long seed, Limit limit, int gatewayCount, int directorCount) {
+        this.random = new Random(seed);
         this.limit = limit;
         this.gateways = new FairShare[gatewayCount];
-        this.directors = new Director[] {new Director(), new Director()};
+        this.directors = IntStream.range(0, directorCount).mapToObj(_ -> new Director()).toList();
         if (limit == Limit.WHOLE_SECONDS_TOGETHER) {
             every(1, () -> checkQueues(directors));
         } else {
-            List.of(directors).forEach(each -> every(1, () -> checkQueues(each)));
+            directors.forEach(each -> every(1, () -> checkQueues(List.of(each))));
         }
         every(1, () -> {
             for (int i = 0; i < gateways.length; i++) {
@@ -143,15 +147,15 @@ final class SimulatedFlood {
         });
     }
 
-    private static void checkQueues(Director... together) {
-        double queuedBytes = 0;
-        for (var director : together) {
-            director.drain();
-            queuedBytes += director.queuedBytes;
-        }
-        for (var director : together) {
-            director.refusing = queuedBytes > 2 * BYTES_PER_DIRECTOR * together.length;
-        }
+    static Sender sender(String tenant, long signal, int host) {
+        var address = IpAddress.of(InetAddress.ofLiteral("10.0." + host / 256 + "." + host % 256));
+        return new Sender(new Tenant(tenant, null), signal, address);
+    }
+
+    private static void checkQueues(List<Director> together) {
+        together.forEach(Director::drain);
+        double seconds = together.stream().mapToDouble(each -> each.queuedSeconds).sum();
+        together.forEach(each -> each.refusing = seconds > 2 * together.size());
     }
 
     /// Adds an Agent, which sends nothing by itself at a rate of 0.
@@ -163,6 +167,12 @@ final class SimulatedFlood {
             agent.sendAtRandom();
         }
         return agent;
+    }
+
+    /// Lets some Directors refuse a `part` of all requests for some seconds from now on.
+    void disturb(List<Director> some, double part, double seconds) {
+        some.forEach(each -> each.flakiness = part);
+        after(seconds, () -> some.forEach(each -> each.flakiness = 0));
     }
 
     /// Repeats `action`, from a random moment of the first period on.
@@ -179,56 +189,57 @@ final class SimulatedFlood {
         events.add(new Event(now + seconds, action));
     }
 
-    private void attempt(Agent agent, int bytes, int repeatsLeft) {
-        int gateway = random.nextInt(gateways.length);
-        var share = gateways[gateway];
-        long charged = share == null ? 0 : share.admit(agent.tenant, nanos());
+    private void arrive(Agent agent, int bytes, int repeatsLeft) {
+        var request = new Request(agent, bytes, repeatsLeft, random.nextInt(gateways.length));
+        var share = gateways[request.gateway];
+        var admission = share == null ? Admission.PASSED : share.admit(agent.sender, nanos());
         agent.sent++;
-        if (charged == FairShare.HELD_BACK) {
+        if (admission == Admission.HELD_BACK) {
             agent.held++;
             lastHeld = now;
-            repeatLater(agent, bytes, repeatsLeft);
-            return;
+            repeatLater(request);
+        } else {
+            offer(request, admission == Admission.LIGHT, 0);
         }
-        boolean limited = share != null && share.allowance() > 0;
-        int drawn = random.nextInt(2);
-        boolean passesOver = limited && directors[drawn].hasNoRoom() && !directors[1 - drawn].hasNoRoom();
-        int picked = passesOver ? 1 - drawn : drawn;
-        var director = directors[picked];
-        boolean expectsRoom = limited && !director.hasNoRoom();
-        boolean taken = !agent.overQuota && director.take(bytes);
+    }
+
+    private void offer(Request request, boolean light, int furtherOffers) {
+        var withRoom = light ? directors.stream().filter(each -> now - each.lastRefused >= 1).toList() : directors;
+        var candidates = withRoom.isEmpty() ? directors : withRoom;
+        boolean taken = candidates.get(random.nextInt(candidates.size())).take(request);
+        var pause = light && !taken ? FairShare.pauseAfter(furtherOffers) : null;
+        var agent = request.agent;
         after(0.005 + random.nextDouble() * 0.02, () -> {
-            var answer = taken ? Answer.TAKEN : agent.overQuota || expectsRoom ? Answer.OTHER : refusal();
-            onAnswer(gateway, new FairShare.Request(agent.tenant, picked, bytes, charged), answer);
+            record(request, taken ? Answer.TAKEN : Answer.REFUSED, pause == null ? request.bytes : -1);
             if (taken) {
-                agent.takenBytes += bytes;
-            } else {
+                agent.takenBytes += request.bytes;
+                return;
+            }
+            lastRefusedByDirector = now;
+            agent.refusedOffers++;
+            if (pause == null) {
                 agent.refused++;
-                repeatLater(agent, bytes, repeatsLeft);
+                repeatLater(request);
+            } else {
+                after(pause.toMillis() / 1e3, () -> offer(request, true, furtherOffers + 1));
             }
         });
     }
 
-    private Answer refusal() {
-        boolean full =
-                directors[0].refuses() && directors[1].refuses() && (directors[0].isFull() || directors[1].isFull());
-        return full ? Answer.REFUSED_BY_FULL_CLUSTER : Answer.REFUSED;
-    }
-
-    private void onAnswer(int gateway, FairShare.Request request, Answer answer) {
-        var share = gateways[gateway];
-        if (share == null && answer != Answer.TAKEN && answer != Answer.OTHER) {
-            share = new FairShare(enforced, nanos());
-            gateways[gateway] = share;
+    private void record(Request request, Answer answer, int bytes) {
+        var share = gateways[request.gateway];
+        if (share == null && enabled && answer == Answer.REFUSED) {
+            share = new FairShare(nanos());
+            gateways[request.gateway] = share;
         }
         if (share != null) {
-            share.onEnded(request, answer, nanos());
+            share.onAnswer(request.agent.sender, answer, bytes, nanos());
         }
     }
 
-    private void repeatLater(Agent agent, int bytes, int repeatsLeft) {
-        if (repeatsLeft > 0) {
-            after(1 + random.nextInt(3), () -> attempt(agent, bytes, repeatsLeft - 1));
+    private void repeatLater(Request request) {
+        if (request.repeatsLeft > 0) {
+            after(1 + random.nextInt(3), () -> arrive(request.agent, request.bytes, request.repeatsLeft - 1));
         }
     }
 
@@ -238,6 +249,7 @@ final class SimulatedFlood {
             agent.sent = 0;
             agent.held = 0;
             agent.refused = 0;
+            agent.refusedOffers = 0;
             agent.takenBytes = 0;
         }
         countedSince = now;
@@ -250,26 +262,25 @@ final class SimulatedFlood {
         now = end;
     }
 
-    long nanos() {
+    private long nanos() {
         return START_NANOS + (long) (now * 1e9);
     }
 
-    /// Returns the rule of the first gateway, or null while that gateway measures nothing.
-    @Nullable
-    FairShare share() {
-        return gateways[0];
+    /// Whether the first gateway keeps any state for the cluster.
+    boolean measures() {
+        return gateways[0] != null;
     }
 
     /// The percentage of the Directors' capacity that the last run has used.
     double usedPercent() {
         long bytes = agents.stream().mapToLong(each -> each.takenBytes).sum();
-        return 100 * bytes / (2 * BYTES_PER_DIRECTOR * (now - countedSince));
+        return 100 * bytes / ((double) BODY_BYTES * CAPACITY * (now - countedSince));
     }
 
-    /// The percentage of these Agents' requests that a gateway or a Director has refused in the last run.
+    /// The percentage of these Agents' requests that have ended in a refusal in the last run.
     static double refusedPercent(List<Agent> some) {
         return 100.0
-                * some.stream().mapToLong(each -> each.held + each.refused).sum()
+                * some.stream().mapToLong(Agent::failed).sum()
                 / some.stream().mapToLong(each -> each.sent).sum();
     }
 }

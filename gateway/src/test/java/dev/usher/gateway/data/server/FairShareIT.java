@@ -3,8 +3,8 @@ package dev.usher.gateway.data.server;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ReceivedResponse;
@@ -31,6 +31,7 @@ class FairShareIT {
     private static final String HELD = "over_fair_share";
     private static final String TAKEN = "taken";
     private static final String REFUSED = "refused by a Director";
+    private static final String TOKEN = "x-token-name";
     private static final String BODY = "x".repeat(100);
 
     private final ScaledTicker time = new ScaledTicker(0);
@@ -39,23 +40,18 @@ class FairShareIT {
     void aFloodingTenantIsToldToWaitAndIsNamedUntilItsFloodEnds() throws IOException {
         try (var directors = new LimitedDirectors(time, 20, 20);
                 var gateway = options(directors, true).start();
-                var agents = new Agents(gateway, 1, false)) {
+                var agents = new Agents(List.of(gateway), 1, false)) {
             agents.send(3, 160, 4);
             // The Director that is full first can be ejected until the other one is full too.
             var ejectedAtFirst = List.copyOf(gateway.ejected());
 
-            var counts = agents.send(10, 160, 4);
+            var counts = agents.send(4, 160, 4);
 
-            // Directors are picked at random, and may refuse a few requests until their queues have shrunk.
             assertThat(counts.of("quiet", HELD)).isZero();
-            assertThat(counts.of("quiet", TAKEN)).isBetween(32, 40);
-            assertThat(counts.of("shop", HELD)).isGreaterThan(1000);
-            var refusal = agents.firstHeld("");
+            assertThat(counts.of("shop", HELD)).isGreaterThan(100);
+            var refusal = agents.firstHeld();
             assertThat(refusal.status()).isEqualTo(503);
             assertThat(refusal.field("retry-after")).isIn("1", "2", "3");
-            assertThat(agents.firstHeld("X-Prometheus-Remote-Write-Version: 0.1.0\r\n")
-                            .status())
-                    .isEqualTo(503);
             assertThat(gateway.dataPlane().fairShareFindings())
                     .extracting(Finding::text)
                     .containsExactly("a is full, so its heaviest senders are held back:"
@@ -63,10 +59,10 @@ class FairShareIT {
             assertThat(gateway.metrics())
                     .contains("usher_tenants_held_back 1.0")
                     .containsPattern("usher_refused_total\\{[^}]*over_fair_share\"} [1-9]");
-            assertThat(gateway.ejected()).isEqualTo(ejectedAtFirst);
+            assertThat(ejectedAtFirst).containsAll(gateway.ejected());
 
-            agents.send(1, 8, 4);
-            assertThat(agents.send(8, 8, 4).of("shop", TAKEN)).isEqualTo(64);
+            agents.send(3, 8, 4);
+            assertThat(agents.send(6, 8, 4).of("shop", TAKEN)).isEqualTo(48);
             assertThat(gateway.dataPlane().fairShareFindings()).isEmpty();
         }
     }
@@ -75,72 +71,126 @@ class FairShareIT {
     void aGrpcCallIsToldToWaitButAStreamIsNot() throws IOException {
         try (var directors = new LimitedDirectors(time, 20, 20);
                 var gateway = options(directors, true).start();
-                var agents = new Agents(gateway, 1, true)) {
-            agents.send(3, 160, 4);
+                var agents = new Agents(List.of(gateway), 1, true)) {
+            agents.send(4, 160, 8);
 
             var calls = new ArrayList<Map<String, String>>();
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < 20; i++) {
                 calls.add(agents.call("shop-1", "/logs.Service/Export"));
             }
 
-            assertThat(calls.getLast()).containsEntry("grpc-status", "14").containsKey("grpc-status-details-bin");
-            assertThat(calls.getLast().get("grpc-message")).startsWith(HELD);
-            time.skip(Duration.ofMillis(500));
-            for (int i = 0; i < 30; i++) {
-                assertThat(agents.call("shop-1", "/logs.Service/Stream").get("grpc-status"))
-                        .isIn("0", "14");
+            assertThat(calls).anySatisfy(call -> {
+                assertThat(call).containsEntry("grpc-status", "14").containsKey("grpc-status-details-bin");
+                assertThat(call.get("grpc-message")).startsWith(HELD);
+            });
+            for (int i = 0; i < 200; i++) {
+                time.skip(Duration.ofMillis(5));
+                assertThat(agents.call("shop-1", "/logs.Service/Stream").getOrDefault("grpc-message", ""))
+                        .doesNotContain(HELD);
             }
         }
     }
 
     @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aQuietTenantsRefusedExportIsOfferedAgainAndCounted(boolean grpc) throws IOException {
+        checkFlood(grpc, 1, 1, 2);
+    }
+
+    @ParameterizedTest
     @Tag("soak")
     @Tag("failures")
-    @CsvSource({
-        "50, 50, false, 1",
-        "50, 50, false, 16",
-        "50, 50, true, 1",
-        "50, 50, true, 16",
-        "30, 70, false, 2",
-        "10, 90, true, 2"
-    })
-    void quietTenantsAreServedAndTheCapacityIsUsed(int first, int second, boolean grpc, int loops) throws IOException {
-        try (var directors = new LimitedDirectors(time, first, second);
-                var gateway = options(directors, true).eventLoops(loops).start();
-                var agents = new Agents(gateway, loops, grpc)) {
-            agents.send(1, 400, 20);
-            // The Director that is full first can be ejected. A real timer returns it within half a second, and the
-            // test's clock would run many seconds ahead of that timer.
-            await(
-                    "no Director is ejected",
-                    () -> gateway.ejected().stream().allMatch(DirectorRuntimeState::isUpWithoutEjection));
-            agents.send(1, 400, 20);
+    @CsvSource({"false, 16, 1", "true, 16, 1", "false, 1, 2", "true, 2, 2"})
+    void quietTenantsAreServedAndTheCapacityIsUsed(boolean grpc, int loops, int gateways) throws IOException {
+        checkFlood(grpc, loops, gateways, 20);
+    }
 
-            var early = agents.send(50, 400, 20);
-            var late = agents.send(130, 400, 20);
+    private void checkFlood(boolean grpc, int loops, int gatewayCount, int seconds) throws IOException {
+        try (var directors = new LimitedDirectors(time, 20, 20);
+                var first = options(directors, true).eventLoops(loops).start();
+                var second = gatewayCount == 1 ? null : options(directors, true).eventLoops(loops).start()) {
+            var gateways = second == null ? List.of(first) : List.of(first, second);
+            // The test waits for each answer, so the Directors let the time of a pause pass.
+            directors.onRefusal(request -> time.skip(Duration.ofMillis(isQuiet(request.getHeader(TOKEN)) ? 50 : 0)));
+            try (var agents = new Agents(gateways, loops, grpc)) {
+                agents.otlp = true;
+                var early = agents.send(2, 160, 6);
 
-            assertThat(early.of("quiet", TAKEN) + early.of("shop", TAKEN)).isGreaterThanOrEqualTo(50 * 90);
-            assertThat(late.of("quiet", TAKEN) + late.of("shop", TAKEN)).isGreaterThanOrEqualTo(130 * 90);
-            assertThat(early.of("quiet", HELD) + late.of("quiet", HELD)).isZero();
-            // Chance decides whose request a Director refuses. Only a flood of three minutes has enough quiet
-            // requests to tell their usual 1.4 % from 2 %.
-            assertThat(early.of("quiet", REFUSED) + late.of("quiet", REFUSED)).isLessThan(180 * 20 * 2 / 100);
+                var counts = agents.send(seconds, 160, 6);
+
+                assertThat(counts.of("quiet", TAKEN)).isEqualTo(6 * seconds);
+                assertThat(counts.of("shop", HELD)).isPositive();
+                assertThat(counts.of("quiet", TAKEN) + counts.of("shop", TAKEN)).isGreaterThan(36 * seconds);
+                int relayed = (2 + seconds) * 166 - early.of("shop", HELD) - counts.of("shop", HELD);
+                long further = directors.received() - relayed;
+                assertThat(further).isPositive();
+                await("the further offers are counted", () -> retries(gateways) == further);
+            }
+        }
+    }
+
+    private static boolean isQuiet(String token) {
+        return "quiet".equals(token);
+    }
+
+    private static long retries(List<TestGateway> gateways) {
+        return gateways.stream()
+                .flatMap(each -> each.metrics().lines())
+                .filter(line -> line.startsWith("usher_retries_total{"))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    @Test
+    void aRefusalIsPassedOnIfAFurtherOfferWouldBeLateOrUnsafe() throws IOException {
+        try (var directors = new LimitedDirectors(time, 20, 20);
+                var gateway = options(directors, true).start();
+                var agents = new Agents(List.of(gateway), 1, false);
+                var calls = new Agents(List.of(gateway), 1, true);
+                var quiet = RawClient.connect(gateway.port())) {
+            agents.send(3, 160, 4);
+            directors.setRate(0, 0);
+            directors.setRate(1, 0);
+            int before = directors.received();
+
+            var unknown = post(quiet, "/events", "X-API-Key: key-quiet\r\n", BODY);
+            var hurried = calls.call("quiet", IngestProtocol.GRPC_LOGS_PATH, "grpc-timeout: 55m");
+            directors.onRefusal(request -> request.response().putHeader("Retry-After", "30"));
+            var postponed = post(quiet, "/v1/logs", "X-API-Key: key-quiet\r\n", BODY);
+
+            assertThat(List.of(unknown.body(), postponed.body())).containsOnly("full");
+            assertThat(postponed.field("retry-after")).isEqualTo("30");
+            assertThat(hurried).containsEntry("grpc-status", "14");
+            assertThat(directors.received()).isEqualTo(before + 3);
         }
     }
 
     @Test
-    void withoutTheSettingNobodyWaitsAndTheStatusRecommendsIt() throws IOException {
+    void nobodyIsHeldBackSoonAfterABlip() throws IOException {
+        try (var directors = new LimitedDirectors(time, 3, 3);
+                var gateway = options(directors, true).start();
+                var agents = new Agents(List.of(gateway), 1, false)) {
+            agents.send(4, 50, 3);
+            directors.setRate(0, 1000);
+            directors.setRate(1, 1000);
+            agents.send(2, 50, 3);
+
+            assertThat(agents.send(2, 50, 3).of("shop", TAKEN)).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void withTheSettingOffNobodyWaits() throws IOException {
         try (var directors = new LimitedDirectors(time, 20, 20);
                 var gateway = options(directors, false).start();
-                var agents = new Agents(gateway, 1, false)) {
-            var counts = agents.send(4, 160, 8);
+                var agents = new Agents(List.of(gateway), 1, false)) {
+            agents.otlp = true;
+
+            var counts = agents.send(3, 160, 8);
 
             assertThat(counts.of("shop", HELD)).isZero();
             assertThat(counts.of("quiet", REFUSED)).isPositive();
-            assertThat(gateway.dataPlane().fairShareFindings()).singleElement().satisfies(finding -> {
-                assertThat(finding.text()).startsWith("a is full, and the tenant shop sends most of its data");
-                assertThat(finding.words().nextStep()).startsWith("Set balancing.fair_share: true for a");
-            });
+            assertThat(directors.received()).isEqualTo(3 * 168);
         }
     }
 
@@ -149,7 +199,7 @@ class FairShareIT {
     void aQuotaAnOutageAndASingleTenantHoldBackNobody(int rate, int status, int quietPerSecond) throws IOException {
         try (var directors = new LimitedDirectors(time, rate, rate);
                 var gateway = options(directors, true).start();
-                var agents = new Agents(gateway, 1, false)) {
+                var agents = new Agents(List.of(gateway), 1, false)) {
             directors.setStatus(0, status);
             directors.setStatus(1, status);
 
@@ -166,13 +216,13 @@ class FairShareIT {
         try (var directors = new LimitedDirectors(time, 20, 20);
                 var gateway = directors
                         .addTo(TestGatewayOptions.with().ticker(time))
-                        .balancing("policy: round_robin, fair_share: true")
+                        .balancing("policy: round_robin")
                         .trustedProxies("127.0.0.1")
                         .start();
                 var proxy = RawClient.connect(gateway.port())) {
             for (int i = 0; i < 600; i++) {
                 time.skip(Duration.ofMillis(6));
-                post(proxy, "X-Forwarded-For: 192.0.2." + (i % 19 == 0 ? 2 : 1) + "\r\n");
+                post(proxy, "/events", "X-Forwarded-For: 192.0.2." + (i % 19 == 0 ? 2 : 1) + "\r\n", BODY);
             }
 
             assertThat(gateway.dataPlane().fairShareFindings()).singleElement().satisfies(finding -> {
@@ -185,13 +235,15 @@ class FairShareIT {
     private TestGatewayOptions options(LimitedDirectors directors, boolean fairShare) {
         var tokens =
                 String.join(", ", token("shop-1", "tenant: shop"), token("shop-2", "tenant: shop"), token("quiet", ""));
+        var balancing = fairShare ? "" : "fair_share: false";
         return TestGatewayOptions.with()
                 .ticker(time)
                 .withHealthChecks()
                 .listener("target: {cluster: a}")
                 .clusters("""
-                        [{name: a, directors: ['127.0.0.1:%d', '127.0.0.1:%d'], balancing: {fair_share: %s},
-                          access: {tokens: {enabled: true, list: [%s]}}}]""".formatted(directors.port(0), directors.port(1), fairShare, tokens));
+                        [{name: a, directors: ['127.0.0.1:%d', '127.0.0.1:%d'], balancing: {%s},
+                          access: {tokens: {enabled: true, list: [%s]}}}]"""
+                        .formatted(directors.port(0), directors.port(1), balancing, tokens));
     }
 
     private static String token(String name, String attributes) {
@@ -199,9 +251,10 @@ class FairShareIT {
                 .formatted(name, TestGatewayOptions.digest("key-" + name), attributes);
     }
 
-    private static ReceivedResponse post(RawClient client, String fields) throws IOException {
-        client.send("POST /events HTTP/1.1\r\nHost: a\r\n%sContent-Length: %d\r\n\r\n%s"
-                .formatted(fields, BODY.length(), BODY));
+    private static ReceivedResponse post(RawClient client, String path, String fields, String body)
+            throws IOException {
+        client.send("POST %s HTTP/1.1\r\nHost: a\r\n%sContent-Length: %d\r\n\r\n%s"
+                .formatted(path, fields, body.length(), body));
         return client.reply();
     }
 
@@ -223,8 +276,12 @@ class FairShareIT {
         private final Random random = new Random(1);
         private int sent;
 
-        Agents(TestGateway gateway, int count, boolean byGrpc) throws IOException {
-            for (int i = 0; i < count; i++) {
+        /// Whether the requests are OTLP exports with unequal bodies. Others are of no known protocol.
+        boolean otlp;
+
+        Agents(List<TestGateway> gateways, int count, boolean byGrpc) throws IOException {
+            for (int i = 0; i < count * gateways.size(); i++) {
+                var gateway = gateways.get(i % gateways.size());
                 if (byGrpc) {
                     // The responses of a long flood exceed the window with which a connection starts.
                     grpc.add(RawHttp2Connection.connect(gateway.port()).windowUpdate(0, 1 << 20));
@@ -251,22 +308,30 @@ class FairShareIT {
         }
 
         private String endOfPost(String token) throws IOException {
-            var response = post(http.get(sent++ % http.size()), "X-API-Key: key-" + token + "\r\n");
+            var fields = "X-API-Key: key-" + token + "\r\n" + TOKEN + ": " + token + "\r\n";
+            var response = post(http.get(sent++ % http.size()), otlp ? "/v1/logs" : "/events", fields, body());
             return response.status() == 200 ? TAKEN : response.body().contains(HELD) ? HELD : REFUSED;
         }
 
+        private String body() {
+            return otlp ? "x".repeat(random.nextInt(10, 128)) : BODY;
+        }
+
         private String endOfCall(String token) throws IOException {
-            var fields = call(token, "/logs.Service/Export");
+            var fields = call(token, otlp ? IngestProtocol.GRPC_LOGS_PATH : "/logs.Service/Export");
             boolean held = fields.getOrDefault("grpc-message", "").startsWith(HELD);
             return "0".equals(fields.get("grpc-status")) ? TAKEN : held ? HELD : REFUSED;
         }
 
         /// Returns the fields of the response, with its trailers.
-        Map<String, String> call(String token, String method) throws IOException {
+        Map<String, String> call(String token, String method, String... more) throws IOException {
             int stream = 2 * sent + 1;
+            var head = new ArrayList<>(List.of(more));
+            head.addAll(List.of("content-type: application/grpc", "x-api-key: key-" + token, TOKEN + ": " + token));
+            var body = body();
             var response = grpc.get(sent++ % grpc.size())
-                    .request(stream, "POST", method, false, "content-type: application/grpc", "x-api-key: key-" + token)
-                    .data(stream, "\0\0\0\0" + (char) BODY.length() + BODY, true)
+                    .request(stream, "POST", method, false, head.toArray(String[]::new))
+                    .data(stream, "\0\0\0\0" + (char) body.length() + body, true)
                     .response(stream);
             var fields = new HashMap<>(response.headers());
             fields.putAll(response.trailers());
@@ -274,9 +339,9 @@ class FairShareIT {
         }
 
         /// Lets the flooding tenant send, without time passing, until it is held back.
-        ReceivedResponse firstHeld(String fields) throws IOException {
+        ReceivedResponse firstHeld() throws IOException {
             for (int i = 0; i < 10; i++) {
-                var response = post(http.getFirst(), "X-API-Key: key-shop-1\r\n" + fields);
+                var response = post(http.getFirst(), "/events", "X-API-Key: key-shop-1\r\n", BODY);
                 if (response.body().contains(HELD)) {
                     return response;
                 }

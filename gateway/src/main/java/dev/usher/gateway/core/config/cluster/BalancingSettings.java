@@ -63,9 +63,11 @@ public record BalancingSettings(
                             .in("panicThresholdPercent")
                             .doc("Slow Directors get traffic too while less than this percentage of those that"
                                     + " answer is well; with 0 only while none is well."),
-                    Keys.bool("fair_share", false)
+                    // 0.7.0 stores only true, which turns on its own rule. With the tag, only false is stored.
+                    Keys.bool("fair_share", true)
+                            .tagged(Since.level(Since.THIS_RELEASE))
                             .doc("While the Directors are full, the tenants that send the most bytes are told to wait,"
-                                    + " so that the other tenants are served. See"
+                                    + " and the refused requests of light tenants are offered again. See"
                                     + " [Fair shares](../traffic/rate-limits.md#fair-shares)."),
                     Keys.section("circuit_breaker", CircuitBreaker.KEYS)
                             .orElse(CircuitBreaker.KEYS.defaults())

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline.http;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -30,6 +31,7 @@ import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -191,8 +193,21 @@ public final class HttpPipeline {
         }
 
         @Override
+        public void connectUpstreamAfter(Duration pause, HttpExchange exchange) {
+            Timers.on(state.eventLoop).after(pause, () -> {
+                try {
+                    if (exchange.isLive()) {
+                        connectUpstream(exchange);
+                    }
+                } catch (RuntimeException | OutOfMemoryError error) {
+                    exchange.onInternalError(error);
+                }
+            });
+        }
+
+        @Override
         public void onEnded(HttpExchange exchange) {
-            state.process.fairShares.onEnded(exchange, state.clusters);
+            state.process.fairShares.onEnded(exchange);
         }
 
         @Override

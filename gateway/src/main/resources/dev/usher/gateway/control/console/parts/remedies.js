@@ -20,7 +20,6 @@ const REMEDIES = {
   enable_director: [(name) => `Enable ${name}`, ({ name }) => post(name, 'enable', 'is enabled')],
   enable_cluster: [(name) => `Enable ${name}`, ({ name }) => enable(name)],
   extend_token: [(name) => `Extend ${name}…`, extend],
-  enable_fair_share: [() => 'Turn on fair shares', enableFairShare],
 };
 
 /**
@@ -42,11 +41,4 @@ async function post(director, verb, result) {
 async function extend({ id }, cluster) {
   const path = `/clusters/${cluster}/tokens`;
   askToExtend(path, await get(`${path}/${id}`));
-}
-
-/** @param {Action} action */
-async function enableFairShare({ name }) {
-  const { revision } = await get(`/clusters/${name}`);
-  await send('PATCH', `/clusters/${name}`, { body: { balancing: { fair_share: true } }, revision });
-  toast(`Fair shares are on in ${name}`);
 }

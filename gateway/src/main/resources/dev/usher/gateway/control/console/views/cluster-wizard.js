@@ -153,14 +153,14 @@ const firstToken = (form) =>
   can('CLUSTER_UPDATE') && { '/name': form.get('/token/name'), '/expires': form.get('/token/expires') };
 
 /**
- * The request's body with all its errors and warnings. The body turns fair shares on. The API can check a token only
- * for a cluster that exists, so its name is checked here.
+ * The request's body with all its errors and warnings. The API can check a token only for a cluster that exists, so
+ * its name is checked here.
  * @param {Form} form
  * @param {import('../parts/pool-ports.js').Route[]} routes
  */
 async function check(form, routes) {
   /** @type {object} */
-  let body = { ...requestBody(form), balancing: { fair_share: true } };
+  let body = requestBody(form);
   const errors = [];
   if (firstToken(form) && !/^[A-Za-z0-9][\w.-]{0,63}$/.test(form.get('/token/name').trim())) {
     errors.push({

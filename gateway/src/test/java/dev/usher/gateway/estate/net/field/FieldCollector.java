@@ -191,7 +191,12 @@ final class FieldCollector {
     }
 
     private static void answer(HttpServerRequest request, int status) {
-        if ("application/grpc".equals(request.getHeader("content-type"))) {
+        if (status == 503 && request.uri().startsWith("/opentelemetry")) {
+            request.response()
+                    .putHeader("content-type", "application/grpc")
+                    .putHeader("grpc-status", "14")
+                    .end();
+        } else if ("application/grpc".equals(request.getHeader("content-type"))) {
             request.response()
                     .putHeader("content-type", "application/grpc")
                     .putTrailer("grpc-status", status == 200 ? "0" : status == 500 ? "13" : "14")

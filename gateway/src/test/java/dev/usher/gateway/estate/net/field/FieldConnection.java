@@ -1,5 +1,6 @@
 package dev.usher.gateway.estate.net.field;
 
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.estate.net.Keepalived;
 import dev.usher.gateway.estate.net.field.FieldMessage.Attempt;
 import dev.usher.gateway.estate.net.field.FieldSender.Way;
@@ -66,10 +67,14 @@ interface FieldConnection extends AutoCloseable {
     /// Vert.x's client, which follows `Connection: close` and GOAWAY by itself.
     final class Requests implements FieldConnection {
         private final Way way;
+        private final String path;
         private final HttpClientAgent client;
 
         Requests(FieldSender sender, Vertx vertx, PemTrustOptions trust) {
             way = sender.way();
+            // Only the requests of an ingest protocol are offered again in the neighbour's floods.
+            var ingest = way == Way.GRPC ? IngestProtocol.GRPC_METRICS_PATH : "/api/v1/push";
+            path = sender.cluster() == FieldCluster.EAST ? ingest : "/field.Events/Send";
             // With the JDK's TLS, the Agents of a storm would wait for their own event loop, not for the gateway.
             var engine = sender.rhythm() == FieldSender.Rhythm.STORM
                     ? new OpenSSLEngineOptions()
@@ -94,7 +99,7 @@ interface FieldConnection extends AutoCloseable {
         public Answer send(String text, String token) throws TimeoutException {
             boolean grpc = way == Way.GRPC;
             var body = grpc ? Buffer.buffer(new byte[1]).appendInt(text.length()) : Buffer.buffer();
-            return client.request(HttpMethod.POST, way.port, Keepalived.ADDRESS, "/field.Events/Send")
+            return client.request(HttpMethod.POST, way.port, Keepalived.ADDRESS, path)
                     .compose(request -> request.putHeader("authorization", "Bearer " + token)
                             .putHeader("content-type", grpc ? "application/grpc" : "text/plain")
                             .send(body.appendString(text))

@@ -19,7 +19,6 @@ final class FieldNeighbour {
         this.installation = installation;
         installation.insist("POST", "/clusters", """
                 {"name": "east", "type": "pool", "access": {"tokens": {"enabled": true}},
-                 "balancing": {"fair_share": true},
                  "health": {"service": "http", "path": "/health"},
                  "directors": [{"name": "%s", "address": "%s", "services": {"http": %d, "otlp": %d, "syslog": 5514}}]}
                 """.formatted(

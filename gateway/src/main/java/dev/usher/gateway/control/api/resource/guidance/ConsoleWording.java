@@ -28,7 +28,6 @@ final class ConsoleWording {
             Map.entry("access.tokens.issuers", "the cluster's JWT issuers"),
             Map.entry("the service's tls", "the service's TLS settings"),
             Map.entry("listeners and sources of the token", "for which listeners and sources the token is valid"),
-            Map.entry("Set balancing.fair_share: true", "Turn on fair shares"),
             Map.entry("the cluster's access.restriction.sources or sources_file", "the cluster's allow-list"),
             Map.entry("access.deny or deny_file", "its deny list"),
             Map.entry("With a store, usher revert takes", "The page Activity can take"),

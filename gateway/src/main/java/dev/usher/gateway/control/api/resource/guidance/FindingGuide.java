@@ -63,7 +63,6 @@ public final class FindingGuide {
             case "token_revoked" -> tokens.ofEnded(plain, "was revoked", TokenRow::revokedEpochMillis);
             case "token_expiring" -> tokens.ofExpiring(plain);
             case "cluster_disabled" -> ofDisabled(plain, cluster, sources);
-            case "fair_share_off" -> ofUnfair(plain, cluster, sources);
             case "duplicate_sidecar" ->
                 plain.advising("Stop the wrong one, or give the right one a new enrolment key on the Director's page.");
             case "service_missing" -> ofMissingService(plain, finding, sources);
@@ -88,18 +87,6 @@ public final class FindingGuide {
                         new Guidance.Action(Guidance.Kind.ENABLE_CLUSTER, name, null),
                         sources.user,
                         Permission.CLUSTER_UPDATE);
-    }
-
-    private static Guidance ofUnfair(
-            Guidance plain, DirectorInventory.InventoryCluster cluster, GuidanceSources sources) {
-        if (cluster.row().settings().policies().balancing().fairShare()) {
-            return plain.saying("Fair shares are on now.").advising("");
-        }
-        var action = new Guidance.Action(
-                Guidance.Kind.ENABLE_FAIR_SHARE, cluster.row().name().value(), null);
-        return cluster.declared()
-                ? plain.advising(plain.advice() + " Set balancing.fair_share: true in the gateway's file.")
-                : plain.offering(action, sources.user, Permission.CLUSTER_UPDATE);
     }
 
     /// Returns the guidance for a finding `service_missing`. If the sender is a Device that was recently

@@ -37,8 +37,7 @@ record Guidance(
         UNDRAIN,
         ENABLE_DIRECTOR,
         ENABLE_CLUSTER,
-        EXTEND_TOKEN,
-        ENABLE_FAIR_SHARE
+        EXTEND_TOKEN
     }
 
     /// Returns the guidance that follows from the finding alone, without details or actions.

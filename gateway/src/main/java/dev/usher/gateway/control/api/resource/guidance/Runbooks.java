@@ -18,7 +18,6 @@ final class Runbooks {
             Map.entry("unknown_cluster", RUNBOOKS + "usherroutebroken"),
             Map.entry("service_missing", "traffic/routing.md#when-a-cluster-lacks-the-service"),
             Map.entry("over_fair_share", "traffic/rate-limits.md#fair-shares"),
-            Map.entry("fair_share_off", RUNBOOKS + "one-tenant-floods-a-full-cluster"),
             Map.entry("receive_buffer", RUNBOOKS + "usherdatagramsdropped"),
             Map.entry("truncated", RUNBOOKS + "ushermessagestruncated"),
             Map.entry("no_separator", RUNBOOKS + "ushermessagestruncated"),

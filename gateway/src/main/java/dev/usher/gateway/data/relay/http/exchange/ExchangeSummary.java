@@ -284,6 +284,23 @@ public final class ExchangeSummary implements CountedRequest {
         }
     }
 
+    /// Takes the head of a refusal for the answer until [#clearRefusal], so that [#outcome] describes it.
+    void setRefusal(HttpHead response) {
+        status = response.status;
+        namesTimeToWait = response.hasField("retry-after");
+        var code = grpc ? GrpcFields.status(response) : null;
+        if (code != null) {
+            setGrpcStatus(code, response.bytes, response.length);
+        }
+    }
+
+    void clearRefusal() {
+        status = 0;
+        namesTimeToWait = false;
+        grpcStatus = null;
+        grpcErrorFields = null;
+    }
+
     /// Keeps the text of a Director's error answer, to quote it to operators. An empty text clears the quote.
     ///
     /// @param words the text, already cleaned by [AnswerWords]

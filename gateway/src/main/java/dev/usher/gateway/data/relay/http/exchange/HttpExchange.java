@@ -35,6 +35,7 @@ public final class HttpExchange extends RelayedExchange {
         /// The request waits for a connection to a Director, and its body is held. A retry returns to
         /// this state.
         CONNECTING,
+        /// The request was sent. It stays in this state during the pause before one of its [FurtherOffers].
         AWAITING_RESPONSE,
         /// The client has got the head of the Director's response, so the request cannot be retried.
         RESPONDING,
@@ -44,16 +45,17 @@ public final class HttpExchange extends RelayedExchange {
 
     public final boolean headRequest;
 
-    /// What the request was charged against its tenant's fair share. Null unless it began while the tenants of
-    /// its cluster were limited to their fair shares.
-    public @Nullable ShareCharge shareCharge;
+    /// Null unless the request is a light tenant's, and began while the Directors refused a heavy one.
+    public @Nullable FurtherOffers furtherOffers;
 
     private final TriedDirectors triedDirectors = new TriedDirectors();
     private final DirectorWait wait = new DirectorWait();
     private State state = State.AUTHORISING;
     private int bodyBytesHere;
     private @Nullable SlowClientDetector slowClient;
-    private @Nullable OutcomeReporter outcome;
+
+    @Nullable
+    OutcomeReporter outcome;
 
     /// Null unless the request is a trial of a service that has failed.
     private @Nullable TrialAnswer trialAnswer;
@@ -206,7 +208,7 @@ public final class HttpExchange extends RelayedExchange {
         request.head().loopMark =
                 stages().connection().loopMarks().line(authenticated().routed().route());
         stream.startRequest(this, request.head(), request.heldBytes() == 0 ? bodyBytesHere : request.heldBytes());
-        request.sendTo(stream, stream.reportsUnprocessed());
+        request.sendTo(stream, stream.reportsUnprocessed() || (furtherOffers != null && slot != null));
         client.onDirectorConnected(stream.isWritable());
     }
 
@@ -233,6 +235,7 @@ public final class HttpExchange extends RelayedExchange {
     public void sendAsTrial(AuthenticatedExchange trial) {
         if (mayGoTo(trial)) {
             summary.authenticated = trial;
+            furtherOffers = null;
             trialAnswer = new TrialAnswer(summary, client, context.loop().random.nextInt());
         }
     }
@@ -259,6 +262,9 @@ public final class HttpExchange extends RelayedExchange {
     /// @param lengthKnown whether the head says how long the body is, or that there is none
     /// @param responseBytesHere how many bytes of the body were received with it
     public void onResponseHead(HttpHead response, boolean lengthKnown, int responseBytesHere) {
+        if (furtherOffers != null && furtherOffers.tryDiscard(this, response)) {
+            return;
+        }
         state = State.RESPONDING;
         onResponseStart(response.status);
         summary.eventStream = !lengthKnown && request.head().methodIs("GET") && response.isEventStream();
@@ -291,6 +297,9 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     public BodySink responseBody() {
+        if (furtherOffers != null && furtherOffers.isDiscarding()) {
+            return furtherOffers;
+        }
         return sample != null ? sample : exportAnswer != null ? exportAnswer : towardsClient();
     }
 
@@ -323,7 +332,7 @@ public final class HttpExchange extends RelayedExchange {
     /// Reports the Director's complete answer to the balancer and the circuit breaker, as a success or a
     /// failure. A busy Director has neither failed nor succeeded. A failure that comes as a gRPC status counts
     /// as neither too, because a Collector's memory limiter answers that way.
-    private void recordAnswer() {
+    void recordAnswer() {
         var answer = summary.outcome();
         var head = request.head();
         if (slot != null) {
@@ -360,6 +369,9 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     public void onResponseEnd() {
+        if (furtherOffers != null && furtherOffers.tryOfferAgain(this, true)) {
+            return;
+        }
         summary.completed = true;
         recordAnswer();
         recordRejectedRecords();
@@ -402,6 +414,9 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     protected void onDirectorLost(RejectionCause cause, ResponseFailure kind) {
+        if (furtherOffers != null && furtherOffers.tryOfferAgain(this, false)) {
+            return;
+        }
         boolean mayRepeat = triedDirectors.recordFailure(kind) && state != State.RESPONDING && request.mayRepeat(kind);
         if (mayRepeat
                 && (triedDirectors.isFreeRepeat(kind) || stages().dispatcher().tryWithdrawRetry(this))) {

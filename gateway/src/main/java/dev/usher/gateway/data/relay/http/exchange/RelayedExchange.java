@@ -508,6 +508,17 @@ public abstract class RelayedExchange {
         }
     }
 
+    /// Releases a Director whose refusal the client does not get. The attempt counts as a possible duplicate,
+    /// because a Collector can have passed a refused request to one of its exporters.
+    void releaseRefusingDirector(boolean reusable) {
+        detach(reusable);
+        if (slot != null) {
+            slot.release(true, summary.directorAtFault);
+            slot = null;
+        }
+        summary.directorAtFault = false;
+    }
+
     /// Logs the exchange and releases its Director.
     protected void recordEnd(boolean directorFailed, boolean reusable) {
         setHoldsPlace(false);

@@ -35,7 +35,7 @@ final class RelayedRequest implements BodySink {
 
     private HttpHead head;
     private @Nullable BodySink director;
-    private boolean directorReportsUnprocessed;
+    private boolean keepsForRepeat;
     private @Nullable HeldBody body;
     private int budgetBytes;
     private long sentNanos;
@@ -85,10 +85,17 @@ final class RelayedRequest implements BodySink {
         return held && (failure.isUnprocessed() || idempotent && complete);
     }
 
+    /// Whether the client has sent the whole request, and all of it is still in memory.
+    boolean isWhole() {
+        return held && complete;
+    }
+
     /// Sends what was received of the body to a Director, and from now on what follows.
-    void sendTo(BodySink stream, boolean reportsUnprocessed) {
+    ///
+    /// @param mayBeReturned whether the Director's answer can lead to a repeat, whatever the request's method is
+    void sendTo(BodySink stream, boolean mayBeReturned) {
         director = stream;
-        directorReportsUnprocessed = reportsUnprocessed;
+        keepsForRepeat = mayBeReturned;
         sentNanos = loop.clock.nanos();
         if (body != null) {
             body.writeTo(stream);
@@ -106,7 +113,7 @@ final class RelayedRequest implements BodySink {
     /// `PIECE_BYTES`.
     private boolean tryKeep(int moreBytes, int moreMemoryBytes) {
         int bytes = (body == null ? 0 : body.bytes()) + moreBytes;
-        if (!directorReportsUnprocessed) {
+        if (!keepsForRepeat) {
             return idempotent && bytes <= PIECE_BYTES;
         }
         int missing = Math.max(0, (heldBytes() + moreMemoryBytes - 1) / PIECE_BYTES * PIECE_BYTES - budgetBytes);
@@ -138,7 +145,7 @@ final class RelayedRequest implements BodySink {
             body = new HeldBody(allocator);
         }
         if (director != null
-                && directorReportsUnprocessed
+                && keepsForRepeat
                 && body.mayShare(in, count)
                 && loop.bodyCopies.isMostlyFree()
                 && tryKeep(count, body.costOfSharing(in))) {

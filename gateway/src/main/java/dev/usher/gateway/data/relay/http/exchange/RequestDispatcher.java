@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.RequestOutcome;
+import java.time.Duration;
 
 /// Finds a Director for an authorised request, and another one when that fails.
 public interface RequestDispatcher {
@@ -9,6 +10,12 @@ public interface RequestDispatcher {
     /// Picks a Director and connects to it. Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or
     /// later, or [HttpExchange#sendTo] for a trace export that is split.
     void connectUpstream(HttpExchange exchange);
+
+    /// Calls [#connectUpstream] after `pause`, unless the exchange has ended by then. Only a dispatcher that gives
+    /// requests [FurtherOffers] needs it.
+    default void connectUpstreamAfter(Duration pause, HttpExchange exchange) {
+        throw new IllegalStateException("further offer of a request that has no sender");
+    }
 
     /// Whether an exchange may be retried after its Director failed; if so, withdraws a retry from the
     /// budget.

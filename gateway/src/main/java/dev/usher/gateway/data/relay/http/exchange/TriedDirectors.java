@@ -32,8 +32,8 @@ public final class TriedDirectors {
         indexed = cluster.directors();
     }
 
-    /// Forgets which Directors were tried, because the request goes on to another cluster or service. The
-    /// counts of failures stay.
+    /// Forgets which Directors were tried, because the request goes on to another cluster or service, or is
+    /// offered again. The counts of failures stay.
     void clearIndexes() {
         all = 0;
         selectableAgain = 0;

@@ -395,7 +395,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         } else if (responseComplete) {
             current.onResponseEnd();
         } else if (body != null && body.endsWithConnection() && failure == null && !connectionBroken) {
-            current.client().end(NO_TRAILER);
+            current.responseBody().end(NO_TRAILER);
             current.onResponseEnd();
         } else if (reused && body == null && partialHead.isEmpty() && failure == null) {
             if (!unacknowledged) {
