@@ -30,12 +30,12 @@ record ImpliedListsCheck(Path file, GatewayConfiguration configuration) {
     /// @throws IOException with the keys to write, if a sender would be refused or the running gateway cannot tell
     void run() throws IOException {
         var gateway = new CommandSocketClient(CommandSocket.pathOf(configuration.gateway()));
-        if (configuration.impliedSwitches().isEmpty() || !gateway.exists()) {
+        if (configuration.impliedInForce().isEmpty() || !gateway.exists()) {
             return;
         }
         var preview = preview(gateway, true);
         var inForce = preview.getJsonArray("implied_in_force", JsonArray.of());
-        var keys = configuration.impliedSwitches().stream()
+        var keys = configuration.impliedInForce().stream()
                 .map(ImpliedSwitch::key)
                 .filter(key -> !inForce.contains(key))
                 .toList();
@@ -71,7 +71,7 @@ record ImpliedListsCheck(Path file, GatewayConfiguration configuration) {
             text = in.readAllAsString();
         }
         var names = configuration.clusters().stream().map(ClusterSettings::name).toList();
-        var sections = configuration.impliedSwitches().stream()
+        var sections = configuration.impliedInForce().stream()
                 .map(each -> "/clusters/" + names.indexOf(each.cluster()) + "/access/" + each.section())
                 .toList();
         // The data folder is one that both processes see, and in which they may write.

@@ -46,10 +46,6 @@ final class ConfigMistakeCollector {
         return mistakes.isEmpty();
     }
 
-    boolean hasAnyBelow(String path) {
-        return mistakes.stream().anyMatch(mistake -> mistake.path().startsWith(path + "."));
-    }
-
     List<ConfigMistake> mistakes() {
         return mistakes.stream().sorted(BY_POSITION).toList();
     }

@@ -319,11 +319,6 @@ public final class ConfigSection {
                 references.isEmpty() ? problem : ConfigMistakeWording.withoutValue(problem, references));
     }
 
-    /// Whether a mistake has been found inside the section at `key`, so that values may be missing from it.
-    public boolean hasMistakesIn(String key) {
-        return mistakes.hasAnyBelow(valuePosition(key).path());
-    }
-
     /// Runs `check` on a section that was read before, to add mistakes that depend on keys outside it.
     public void revisit(String key, Consumer<ConfigSection> check) {
         section(key, child -> {

@@ -67,7 +67,7 @@ public final class ValidateCommand extends BaseCommand {
         if (store != null && store.databaseLocation() instanceof DatabaseLocation.Postgresql database) {
             database.notesOnImpliedChecks().forEach(note -> err().println("note: " + note));
         }
-        for (var implied : configuration.impliedSwitches()) {
+        for (var implied : configuration.impliedInForce()) {
             err().println("note: " + implied.key() + ": missing, so the list is in force, whereas 0.7.0 ignores it."
                     + " Write true or false, and both releases agree.");
         }

@@ -235,6 +235,12 @@ public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
 
     private ReloadResult applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded)
             throws IOException, CertificateLoadException {
+        var emptied = loaded.value().emptiedLists(current);
+        if (!emptied.isEmpty()) {
+            return reject(
+                    Outcome.REFUSED,
+                    emptied.stream().map(line -> watcher.file() + ": " + line).toList());
+        }
         var found = warnings.find(current, loaded, now());
         found.unlogged().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
         var next = loaded.value();

@@ -38,13 +38,17 @@ public record ReloadPreview(
     /// Returns the preview of `file` as JSON, which has either `mistakes`, or `changes`, `warnings` and `lockout`.
     /// Both have `implied_in_force`, the keys that are true in this gateway although its file lacks them. Blocks.
     public JsonObject of(Path file) {
-        var implied = current.impliedSwitches().stream().map(ImpliedSwitch::key).toList();
+        var implied = current.impliedInForce().stream().map(ImpliedSwitch::key).toList();
         return judge(file).put("implied_in_force", new JsonArray(implied));
     }
 
     private JsonObject judge(Path file) {
         try {
             var loaded = GatewayConfiguration.loadToRun(file, IssuerFiles::problems);
+            var emptied = loaded.value().emptiedLists(current);
+            if (!emptied.isEmpty()) {
+                return JsonObject.of("mistakes", lines(emptied, String::valueOf));
+            }
             var spelledOut = textOf(ownFile) + textOf(file);
             var differences = Difference.between(GatewayConfiguration.KEYS, current, loaded.value());
             return JsonObject.of(

@@ -72,9 +72,6 @@ final class CrossSectionChecks {
             }
         }
         tokenChecks.forEach(check -> check.report(byName));
-        for (var cluster : byName.values()) {
-            ImpliedSwitch.reportEmpty(Objects.requireNonNull(clusterSections.get(cluster.name())), cluster);
-        }
         reportLoops(clusters);
         if (!hasStore
                 && tokenChecks.stream()
@@ -117,6 +114,13 @@ final class CrossSectionChecks {
         for (var cluster : clusters) {
             var section = Objects.requireNonNull(clusterSections.get(cluster.name()));
             warnings.of(cluster, ClusterWarnings.StoredTokens.NONE).forEach(warning -> add(warning, section));
+            for (var implied : ImpliedSwitch.in(section, cluster)) {
+                if (!implied.inForce()) {
+                    section.addWarningBelow(
+                            implied.keyInCluster(),
+                            "missing, and the list is empty, so it refuses nobody (expected: entries, true or false)");
+                }
+            }
             var issuers = cluster.access().tokens().issuers();
             for (int i = 0; i < issuers.size(); i++) {
                 var path = IssuerWarnings.pathOf(i);

@@ -104,6 +104,21 @@ public record GatewayConfiguration(
         impliedSwitches = List.copyOf(impliedSwitches);
     }
 
+    /// Returns the switches that the file leaves out, and whose lists are in force.
+    public List<ImpliedSwitch> impliedInForce() {
+        return impliedSwitches.stream().filter(ImpliedSwitch::inForce).toList();
+    }
+
+    /// Returns a mistake for each list that `running` has in force, and that this configuration has emptied without
+    /// writing `enabled`. Removing the last token or source must not admit everybody.
+    public List<String> emptiedLists(GatewayConfiguration running) {
+        return impliedSwitches.stream()
+                .filter(each -> each.opens(running.clusters))
+                .map(each -> each.key() + ": missing, and the list has lost its last entry"
+                        + " (expected: true to refuse everybody, or false to admit everybody)")
+                .toList();
+    }
+
     /// The address that serves only the metrics; null if there is none.
     public @Nullable HostAndPort metricsAddress() {
         return metrics == null ? null : metrics.address();

@@ -1,9 +1,7 @@
 package dev.usher.gateway.app.reload;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -11,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ListsInForceTest {
     private static final String TOKEN = "{name: a, expires: unlimited, digest: 'sha256:" + "ab".repeat(32) + "'}";
@@ -34,7 +32,7 @@ class ListsInForceTest {
             tokens: {issuers: [{name: a, issuer: "https://a.test", audience: b, subjects: [c]}]} | false | true
             restriction: {enabled: false, sources_file: allowed}                           | false | false
             tokens: {enabled: false, list: [TOKEN]}                                        | false | false
-            restriction: {enabled: false, sources: []}, tokens: {enabled: false, list: []} | false | false
+            restriction: {sources: []}, tokens: {list: [], issuers: []}                    | false | false
             restriction: {enabled: true}, tokens: {enabled: true}                          | true  | true
             """)
     void whatIsWrittenIsInForce(String keys, boolean restricted, boolean needsTokens) throws IOException {
@@ -64,7 +62,7 @@ class ListsInForceTest {
             var result = reloader.reloadSoon(() -> {}).join();
 
             assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-            assertThat(result.lines()).singleElement().asString().contains("clusters[0].access." + key + ".enabled");
+            assertThat(result.lines()).singleElement().asString().contains("clusters[main].access." + key + ".enabled");
             assertThat(applied).isEmpty();
 
             write(key + ": {enabled: false}");
@@ -72,30 +70,12 @@ class ListsInForceTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            tokens      | {list: [], issuers: []}
-            tokens      | null
-            restriction | {sources: null}
-            restriction | {}
-            """)
-    void aRestartOnAnEmptiedListOpensNoCluster(String key, String emptied) throws IOException {
-        var file = write(key + ": " + emptied);
-
-        assertThatThrownBy(() -> GatewayConfiguration.loadToRun(file))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("clusters[0].access." + key + ".enabled: missing, and the list is empty");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"tokens: {list: [{name: a}]}", "restriction: {sources: [x]}", "restriction: {sources_file: x}"})
-    void aListWhoseOnlyEntryIsWrongIsNotCalledEmpty(String keys) throws IOException {
-        var file = write(keys);
-
-        assertThatThrownBy(() -> GatewayConfiguration.load(file))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageNotContaining("the list is empty");
+    @Test
+    void aStartWithAnEmptyListSaysThatItIsNotInForce() throws IOException {
+        assertThat(GatewayConfiguration.load(write("tokens: {list: []}")).warnings())
+                .singleElement()
+                .asString()
+                .contains("access.tokens.enabled: missing, and the list is empty");
     }
 
     private Path write(String access) throws IOException {

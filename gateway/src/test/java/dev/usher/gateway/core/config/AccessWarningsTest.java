@@ -12,7 +12,7 @@ class AccessWarningsTest {
     @ValueSource(strings = {"protocol: udp", "protocol: tcp, framing: auto", "protocol: tcp"})
     void devicesWithoutTokensGiveNoWarningBehindAnAllowList(String protocol) {
         assertThat(warnings(protocol, "{enabled: true, sources: [10.0.0.0/8]}")).doesNotContain("not_required");
-        assertThat(warnings(protocol, "{enabled: false}")).contains("not_required");
+        assertThat(warnings(protocol, "{}")).contains("not_required");
     }
 
     @Test
