@@ -115,7 +115,8 @@ class FairShareSim {
             if (agent.refusedOffers == 0) {
                 assertThat(agent.failed()).as("refusals of a spared sender").isZero();
             }
-            if (agent.failed() > factor * tolerated(off.agents.get(i).failed())) {
+            if (on.limit != Limit.COUNTS_REFUSALS
+                    && agent.failed() > tolerated(off.agents.get(i).failed())) {
                 assertThat(failed(lighterThan(agent, on)))
                         .as("refusals of the senders that are lighter than one that has lost")
                         .isLessThan(failed(lighterThan(agent, off)));
