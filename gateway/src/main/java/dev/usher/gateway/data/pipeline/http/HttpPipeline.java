@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline.http;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -31,6 +32,7 @@ import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -198,9 +200,22 @@ public final class HttpPipeline {
         }
 
         @Override
+        public void connectUpstreamAfter(Duration pause, HttpExchange exchange) {
+            Timers.on(state.eventLoop).after(pause, () -> {
+                try {
+                    if (exchange.isLive()) {
+                        connectUpstream(exchange);
+                    }
+                } catch (RuntimeException | OutOfMemoryError error) {
+                    exchange.onInternalError(error);
+                }
+            });
+        }
+
+        @Override
         public void onEnded(HttpExchange exchange) {
             if (!HeldExport.isSplitByTenant(exchange)) {
-                state.process.fairShares.onEnded(exchange, state.clusters);
+                state.process.fairShares.onEnded(exchange);
             }
         }
 

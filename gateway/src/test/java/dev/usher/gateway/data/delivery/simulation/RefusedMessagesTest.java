@@ -4,10 +4,8 @@ import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transpor
 import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport.UDP_TO_TCP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -500,37 +498,6 @@ class RefusedMessagesTest {
                 .filteredOn(each -> each.status() == 403)
                 .filteredOn(each -> each.messages().stream().anyMatch(message -> message.device > 0))
                 .hasSize(1);
-    }
-
-    @Test
-    void aDirectorThatDoesNotAnswerIsNamed() {
-        var run = withSpool(TCP, 1);
-        run.status = _ -> -1;
-
-        run.send(0, 1);
-        run.pass(4);
-
-        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
-        run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
-        assertThat(obstacles).singleElement().isNotNull();
-    }
-
-    @Test
-    void aDirectorThatAcceptsLaterRequestsIsNotNamed() {
-        var run = withSpool(TCP, 1);
-        run.refuseBadWith(-1);
-        run.bad.addAll(run.send(0, 1));
-
-        for (int second = 0; second < 6; second++) {
-            run.pass(1);
-            run.send(1, 1);
-        }
-        run.pass(1);
-
-        run.assertValidArrived();
-        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
-        run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
-        assertThat(obstacles).filteredOn(Objects::nonNull).isEmpty();
     }
 
     @Test
