@@ -44,7 +44,8 @@ public final class ChildJvm implements AutoCloseable {
     private ChildJvm(Path log, List<String> command, Map<String, String> environment) {
         this.log = log;
         // A gateway that is started with flags writes its spool below its working directory.
-        var builder = new ProcessBuilder(command).directory(log.resolveSibling(".").toFile());
+        var builder =
+                new ProcessBuilder(command).directory(log.resolveSibling(".").toFile());
         builder.environment().putAll(environment);
         try {
             this.process = builder.redirectErrorStream(true)

@@ -69,7 +69,8 @@ class SenderTenantsIT {
             device.send(new InetSocketAddress(InetAddress.getLoopbackAddress(), secondPort), "datagram");
             try (var _ = rsyslog("net", expected);
                     var _ = rsyslog("pay", expected)) {
-                Eventually.holds("all arrive", EdgeGateway.LIMIT, () -> store.texts().size() >= expected.size());
+                Eventually.holds(
+                        "all arrive", EdgeGateway.LIMIT, () -> store.texts().size() >= expected.size());
             }
 
             assertThat(store.tenantsAndTexts()).containsExactlyInAnyOrderElementsOf(expected);
@@ -83,7 +84,8 @@ class SenderTenantsIT {
             assertThat(exported).contains("tenant: shop");
             usher("apply -f " + Files.writeString(folder.resolve("d.yaml"), exported.replace("shop", "sales")));
             assertThat(usher("describe device sw")).contains("sales");
-            var entry = AdminApiClient.items(api().get("/api/v1/activity").json()).getFirst();
+            var entry =
+                    AdminApiClient.items(api().get("/api/v1/activity").json()).getFirst();
             usher("revert " + entry.getValue("id") + " --yes");
             assertThat(usher("export devices")).isEqualTo(exported);
         }
@@ -116,7 +118,10 @@ class SenderTenantsIT {
             assertThat(post(secondPort, "a,OU=net", "")).isEqualTo(401);
             assertThat(post(secondPort, "a,OU=net", bare)).isEqualTo(503);
             assertThat(tenants).containsExactly("net", "lab", "net", "shop");
-            Eventually.holds("top has them", EdgeGateway.LIMIT, () -> usher("top --by tenant").contains("lab"));
+            Eventually.holds(
+                    "top has them",
+                    EdgeGateway.LIMIT,
+                    () -> usher("top --by tenant").contains("lab"));
             assertThat(requestsOf("lab", "delivered")).isEqualTo(1);
         } finally {
             store.stop(0);
@@ -131,7 +136,10 @@ class SenderTenantsIT {
 
         assertThat(post(port, "a", token.getString("value"))).isEqualTo(401);
 
-        Eventually.holds("top has the tenant", EdgeGateway.LIMIT, () -> usher("top --by tenant").contains("shop"));
+        Eventually.holds(
+                "top has the tenant",
+                EdgeGateway.LIMIT,
+                () -> usher("top --by tenant").contains("shop"));
         assertThat(requestsOf("shop", "refused")).isEqualTo(1);
     }
 
@@ -157,7 +165,8 @@ class SenderTenantsIT {
     }
 
     private void start(int storePort, String first, String second) throws IOException {
-        gateway = GatewayProcess.start(folder, ports, "{ready_delay: 0s}", """
+        gateway = GatewayProcess.start(
+                folder, ports, "{ready_delay: 0s}", """
                 store:
                 listeners:
                   - {name: first, address: '127.0.0.1:%d', target: {cluster: logs, service: http}, %s}

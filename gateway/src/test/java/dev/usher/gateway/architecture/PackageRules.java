@@ -378,7 +378,8 @@ record PackageRules(String root) {
     private static final List<String> PURE_LIBRARIES =
             List.of("java", "javax.net.ssl", "org.jspecify", "inet.ipaddr", "com.cronutils");
 
-    /// A package of the data plane that may import `core`, the clock, the named packages of that plane, and `others`.
+    /// A package of the data plane that may import `core`, the clock, the named packages of that plane, and
+    /// `others`.
     private static Map.Entry<String, List<String>> dataPlane(String name, String imports, String... others) {
         var siblings = Stream.of(imports.split(" ")).map(each -> "gateway.data." + each);
         return Map.entry(

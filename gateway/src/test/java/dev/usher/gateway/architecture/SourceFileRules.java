@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// does not match its own patterns.
 final class SourceFileRules {
 
-    /// The most lines of code in one file. Comments, blank lines and imports do not count, so that an explanation never
-    /// makes a file too long.
+    /// The most lines of code in one file. Comments, blank lines and imports do not count, so that an explanation
+    /// never makes a file too long.
     private static final int CODE_LINES_MAX = 450;
 
     private static final Pattern NOT_CODE = Pattern.compile("\\s*((//|/?\\*|import ).*)?");

@@ -44,8 +44,12 @@ class TokenOfTwoClustersIT {
             var token = admin.post(CLUSTERS + "/logs/tokens", "{\"name\": \"shop\", \"also_in\": [\"metrics\"]}")
                     .json();
             awaitAnswers(token.getString("value"), "200");
-            assertThat(logs.received()).isNotEmpty().allMatch(each -> each.line().contains("/v1/logs"));
-            assertThat(metrics.received()).isNotEmpty().allMatch(each -> each.line().contains("/v1/metrics"));
+            assertThat(logs.received())
+                    .isNotEmpty()
+                    .allMatch(each -> each.line().contains("/v1/logs"));
+            assertThat(metrics.received())
+                    .isNotEmpty()
+                    .allMatch(each -> each.line().contains("/v1/metrics"));
 
             admin.delete(CLUSTERS + "/metrics/tokens/" + token.getString("id"), "*");
             awaitAnswers(token.getString("value"), "401 token_revoked");

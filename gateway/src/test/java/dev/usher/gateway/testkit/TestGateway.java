@@ -307,8 +307,9 @@ public final class TestGateway implements AutoCloseable {
         onDirectorChanged();
     }
 
-    /// Waits until the gateway reports that the streams are spread unevenly, and then requests a round of rebalancing.
-    /// A round is planned from the latest count of the streams, so an earlier request could find nothing to move.
+    /// Waits until the gateway reports that the streams are spread unevenly, and then requests a round of
+    /// rebalancing. A round is planned from the latest count of the streams, so an earlier request could find
+    /// nothing to move.
     public void rebalanceWhenUneven() {
         ConnectionFaults.await(
                 "the streams are counted as uneven",
@@ -416,8 +417,8 @@ public final class TestGateway implements AutoCloseable {
         timers.forEach(Future::syncUninterruptibly);
     }
 
-    /// Lets the event loops finish their work, and then puts the clock forward, which must be a [SkippingTicker]. No
-    /// periodic run is awaited afterwards, so the next event may be the first to see the new time.
+    /// Lets the event loops finish their work, and then puts the clock forward, which must be a [SkippingTicker].
+    /// No periodic run is awaited afterwards, so the next event may be the first to see the new time.
     public void passSilence(Duration time) {
         awaitPeriodicRun();
         ((SkippingTicker) ticker).skip(time);

@@ -285,7 +285,8 @@ class ReleasedStoresIT {
         return release.compareTo(Release.V0_4_0) >= 0;
     }
 
-    /// Lets the pool's issuers with a `keys_url` have the keys of this test. The activity log keeps the recorded URL.
+    /// Lets the pool's issuers with a `keys_url` have the keys of this test. The activity log keeps the recorded
+    /// URL.
     private void leadToIssuer(RecordedInstallation installation, Connection database) throws Exception {
         RecordedInstallation.execute(
                 database,

@@ -47,8 +47,8 @@ class ConsoleTokensIT extends BrowserTestCase {
     void aRelaysTokenOfTwoClustersIsEditedAtTheSecond() {
         for (var name : List.of("logs", "metrics")) {
             api().post(
-                    "/clusters",
-                    "{\"name\": \"" + name + "\", \"type\": \"pool\", \"directors\": [\"127.0.0.1:1\"]}");
+                            "/clusters",
+                            "{\"name\": \"" + name + "\", \"type\": \"pool\", \"directors\": [\"127.0.0.1:1\"]}");
         }
         api().post("/clusters/logs/tokens", """
                 {"name": "relay", "tenant_from": "ns", "tenants": ["shop"], "also_in": ["metrics"]}""");

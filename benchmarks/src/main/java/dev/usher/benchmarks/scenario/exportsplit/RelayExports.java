@@ -91,7 +91,8 @@ public final class RelayExports {
     private static byte[] export(Random random, int tenants, int spansOfEach) {
         var export = TraceBatches.ofServices(random, RESOURCES, spansOfEach).toBuilder();
         for (int i = 0; i < RESOURCES; i++) {
-            for (var each : export.getResourceSpansBuilder(i).getResourceBuilder().getAttributesBuilderList()) {
+            for (var each :
+                    export.getResourceSpansBuilder(i).getResourceBuilder().getAttributesBuilderList()) {
                 if (each.getKey().equals(NAMESPACE)) {
                     each.getValueBuilder().setStringValue("team-" + i % tenants);
                 }
@@ -242,7 +243,9 @@ public final class RelayExports {
                     Integer.toString(row.exports.bodies().getFirst().length() / 1000),
                     Estimate.of(own).text(0),
                     withCollector ? Estimate.of(samples(COLLECTOR, row)).text(0) : "-",
-                    withCollector ? Estimate.ofRatios(own, samples(COLLECTOR, row)).text(2) : "-");
+                    withCollector
+                            ? Estimate.ofRatios(own, samples(COLLECTOR, row)).text(2)
+                            : "-");
         }
         var growth = new Table("Usher's CPU for", "divided by that for", "ratio");
         for (int i = 0; i < rows.size(); i += 2) {

@@ -114,8 +114,8 @@ public final class DataPlaneListeners implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /// Returns a remark for the log on which IP versions a wildcard address accepts, such as ` (IPv4 only)`. The text
-    /// is empty for any other address.
+    /// Returns a remark for the log on which IP versions a wildcard address accepts, such as ` (IPv4 only)`. The
+    /// text is empty for any other address.
     static String families(HostAndPort address, boolean hasIpv6) {
         if (!address.isWildcard()) {
             return "";

@@ -241,7 +241,8 @@ public final class DeviceListReader {
                 throw new IllegalArgumentException(columns.get(i) + ": " + cell + " has " + problem);
             } else if (columns.get(i).startsWith(ATTRIBUTE)) {
                 var attributes = device.getJsonObject(DeviceImport.ATTRIBUTES, new JsonObject());
-                device.put(DeviceImport.ATTRIBUTES, attributes.put(columns.get(i).substring(ATTRIBUTE.length()), cell));
+                device.put(
+                        DeviceImport.ATTRIBUTES, attributes.put(columns.get(i).substring(ATTRIBUTE.length()), cell));
             } else {
                 device.put(columns.get(i), cell);
             }

@@ -132,8 +132,11 @@ final class ClusterMerger {
                 .map(DirectorRow::name)
                 .collect(Collectors.toUnmodifiableSet());
         var tokens = new HashMap<ClusterName, List<TokenRow>>();
-        copy.tokens().stream().map(ClusterMerger::withoutLastUse).forEach(token -> token.clusters()
-                .forEach(cluster -> tokens.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(token)));
+        copy.tokens().stream()
+                .map(ClusterMerger::withoutLastUse)
+                .forEach(token -> token.clusters()
+                        .forEach(cluster -> tokens.computeIfAbsent(cluster, _ -> new ArrayList<>())
+                                .add(token)));
         var declared = List.copyOf(next.keySet());
         var nowShadowed = new HashSet<ClusterName>();
         var warnings = new ArrayList<String>();

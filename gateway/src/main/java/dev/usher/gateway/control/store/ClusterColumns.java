@@ -236,8 +236,8 @@ final class ClusterColumns implements RowFormat.Columns {
         return Objects.requireNonNullElse(policies, ClusterPolicies.DEFAULTS);
     }
 
-    /// Moves a service's `query` to where it is stored. Release 0.7.0 would serve without an unknown key of the service
-    /// itself, and so without the tenant, but uses no policies that have an unknown key among the headers.
+    /// Moves a service's `query` to where it is stored. Release 0.7.0 would serve without an unknown key of the
+    /// service itself, and so without the tenant, but uses no policies that have an unknown key among the headers.
     private static void putQueryAmongHeaders(JsonObject service) {
         var headers = service.getJsonObject(HEADERS, new JsonObject());
         service.put(HEADERS, headers.put(QUERY, service.remove(QUERY)));

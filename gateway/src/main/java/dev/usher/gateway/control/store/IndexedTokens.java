@@ -43,9 +43,10 @@ public final class IndexedTokens extends AbstractList<TokenRow> implements Rando
         this.declaredRevocations =
                 rows.stream().filter(TokenRow::revokesDeclaredToken).toList();
         for (var row : this.rows) {
-            row.alsoIn().forEach(cluster -> withAlsoIn
-                    .computeIfAbsent(cluster, _ -> new ArrayList<>(ownedBy(cluster)))
-                    .add(row));
+            row.alsoIn()
+                    .forEach(cluster -> withAlsoIn
+                            .computeIfAbsent(cluster, _ -> new ArrayList<>(ownedBy(cluster)))
+                            .add(row));
         }
         withAlsoIn.replaceAll((_, all) -> all.stream().sorted(IN_CLUSTER).toList());
     }

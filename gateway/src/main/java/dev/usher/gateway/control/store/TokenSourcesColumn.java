@@ -30,7 +30,10 @@ public record TokenSourcesColumn(List<String> sources, TenantSelection tenantSel
         var last = SELECTION.matcher(items.isEmpty() ? "" : items.getLast());
         if (last.matches()) {
             var keys = JsonObject.of(
-                    "tenant_from", last.group(1), "tenants", List.of(last.group(2).split(",", -1)));
+                    "tenant_from",
+                    last.group(1),
+                    "tenants",
+                    List.of(last.group(2).split(",", -1)));
             var parsed = ConfigReader.parseStoredJson(keys.encode(), section -> TenantSelection.KEYS.read(section));
             var selection = parsed.value();
             if (selection != null && parsed.mistakes().isEmpty()) {

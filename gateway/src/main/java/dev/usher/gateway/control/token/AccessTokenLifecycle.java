@@ -404,8 +404,8 @@ public record AccessTokenLifecycle(
         return author.activityEntry("Cluster", cluster.value(), "UpdatedCluster", description);
     }
 
-    /// Logs a change at each further cluster of `tokens`, so that a cluster's activity shows all who may send to it.
-    /// Only the entry of the tokens' own cluster can be reverted.
+    /// Logs a change at each further cluster of `tokens`, so that a cluster's activity shows all who may send to
+    /// it. Only the entry of the tokens' own cluster can be reverted.
     ///
     /// @param description gets the tokens of one such cluster
     private static void logAlsoIn(
@@ -415,9 +415,14 @@ public record AccessTokenLifecycle(
             Function<List<TokenRow>, String> description) {
         var byCluster = new TreeMap<ClusterName, List<TokenRow>>();
         tokens.forEach(token -> token.alsoIn()
-                .forEach(cluster -> byCluster.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(token)));
+                .forEach(cluster -> byCluster
+                        .computeIfAbsent(cluster, _ -> new ArrayList<>())
+                        .add(token)));
         byCluster.forEach((cluster, accepted) -> changes.logActivity(entry(
-                author, cluster, description.apply(accepted) + "; of cluster " + accepted.getFirst().cluster())));
+                author,
+                cluster,
+                description.apply(accepted) + "; of cluster "
+                        + accepted.getFirst().cluster())));
     }
 
     private static String describe(TokenRow row) {

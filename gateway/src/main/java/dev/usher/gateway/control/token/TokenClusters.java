@@ -62,7 +62,8 @@ final class TokenClusters {
                     path,
                     Code.DECLARED_IN_YAML,
                     cluster + " is declared in the configuration (expected: a stored cluster)");
-        } else if (!stored.computeIfAbsent(cluster, _ -> records.cluster(cluster).isPresent())) {
+        } else if (!stored.computeIfAbsent(
+                cluster, _ -> records.cluster(cluster).isPresent())) {
             violations.addAt(path, Code.CLUSTER_UNKNOWN, cluster + " (expected: the name of a stored cluster)");
         } else if (records.hasUnrevokedToken(cluster, token.name())) {
             violations.addAt(

@@ -39,7 +39,8 @@ public record TokenUpdate(
 
     /// Returns `row` with this request applied. Adds a violation if the token cannot be extended as requested.
     TokenRow applyTo(TokenRow row, long now, RuleViolationCollector violations) {
-        var changed = row.withSettings(attributes, tenantSelection, bytesPerSecond).inClusters(row.cluster(), alsoIn);
+        var changed =
+                row.withSettings(attributes, tenantSelection, bytesPerSecond).inClusters(row.cluster(), alsoIn);
         if (validity == null) {
             return changed;
         }

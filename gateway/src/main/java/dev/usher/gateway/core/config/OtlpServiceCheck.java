@@ -24,8 +24,8 @@ public final class OtlpServiceCheck {
 
     private OtlpServiceCheck() {}
 
-    /// Returns the problems of the listener's targets. A lacking tenant counts only at those that name their cluster,
-    /// since `cluster_of` leads no message to a cluster without Devices.
+    /// Returns the problems of the listener's targets. A lacking tenant counts only at those that name their
+    /// cluster, since `cluster_of` leads no message to a cluster without Devices.
     ///
     /// @param hasStore whether Devices can be registered, and so can have any attribute
     public static List<String> problems(

@@ -109,7 +109,8 @@ public record Token(
         return attributes.getOrDefault(TENANT, name.value());
     }
 
-    /// Returns this token with `tenant` as its attribute `tenant`, for the part of an export that names that tenant.
+    /// Returns this token with `tenant` as its attribute `tenant`, for the part of an export that names that
+    /// tenant.
     public Token withTenant(String tenant) {
         var next = new HashMap<>(attributes);
         next.put(TENANT, tenant);

@@ -186,7 +186,8 @@ public record Trouble(
             return soleTenant == null ? null : soleTenant.plus(later.soleTenant);
         }
 
-        /// Returns the tenant that alone met the trouble while other tenants were served, or null if there is none.
+        /// Returns the tenant that alone met the trouble while other tenants were served, or null if there is
+        /// none.
         @Nullable
         String singledOutTenant() {
             return soleTenant != null && soleTenant.othersServed ? soleTenant.name : null;

@@ -92,7 +92,9 @@ public abstract class AccessStages {
                 if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
                     yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
                 }
-                if (isHttp && result instanceof Passed(var passed) && passed.routed().mayCrowdOutQuery(request)) {
+                if (isHttp
+                        && result instanceof Passed(var passed)
+                        && passed.routed().mayCrowdOutQuery(request)) {
                     yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token(), FEW_ARGUMENTS);
                 }
                 // The path of a remembered request is not known.

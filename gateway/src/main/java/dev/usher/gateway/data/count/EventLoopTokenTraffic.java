@@ -27,8 +27,8 @@ public final class EventLoopTokenTraffic {
         private long requests;
         private long bytes;
 
-        /// The counters of the token's tenant in `tenantCluster`. They are kept here until `tenantKeptUntilNanos`,
-        /// so that a request needs no look-up among all tenants.
+        /// The counters of the token's tenant in `tenantCluster`. They are kept here until
+        /// `tenantKeptUntilNanos`, so that a request needs no look-up among all tenants.
         private TenantUsage.@Nullable Counts tenant;
 
         private @Nullable ClusterName tenantCluster;
@@ -99,7 +99,8 @@ public final class EventLoopTokenTraffic {
         if (token != null) {
             tenantOf(exchange, token, counts.get(token), nowNanos).addRequest(fate);
         } else if (exchange.tenant() instanceof String tenant) {
-            tenants.countsOf(exchange.routed().cluster().name(), tenant, nowNanos).addRequest(fate);
+            tenants.countsOf(exchange.routed().cluster().name(), tenant, nowNanos)
+                    .addRequest(fate);
         }
     }
 

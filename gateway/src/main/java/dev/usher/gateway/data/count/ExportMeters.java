@@ -92,9 +92,7 @@ final class ExportMeters {
             strays.add(straysRejected.sum(), "listener", listener, "cluster", cluster, "outcome", "rejected");
         }
         if (byResource.exports.sum() > 0 || rejectedRecords.sum() > 0) {
-            out.counter(
-                            "usher_otlp_records_rejected",
-                            "Spans, log records and data points that were refused for good.")
+            out.counter("usher_otlp_records_rejected", "Spans, log records and data points that were refused for good.")
                     .add(rejectedRecords.sum(), "listener", listener, "cluster", cluster);
         }
     }

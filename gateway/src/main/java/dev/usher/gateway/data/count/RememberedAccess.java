@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class RememberedAccess {
     final IpAddress source;
 
-    /// Whether [RememberedAccesses] has dropped this entry, so that a cached reference to it must not be used again.
+    /// Whether [RememberedAccesses] has dropped this entry, so that a cached reference to it must not be used
+    /// again.
     volatile boolean forgotten;
 
     private final @Nullable UncheckedTokens unchecked;

@@ -54,8 +54,8 @@ public final class TenantUsage implements MetricSource {
 
     /// The counters of one tenant in one cluster.
     static final class Counts {
-        /// The requests of each fate, and then the bytes. With many tenants, separate counters would each miss the
-        /// processor's cache.
+        /// The requests of each fate, and then the bytes. With many tenants, separate counters would each miss
+        /// the processor's cache.
         private final AtomicLongArray values = new AtomicLongArray(BYTES + 1);
 
         /// The time until which event loops may add to these counters without asking for them again.

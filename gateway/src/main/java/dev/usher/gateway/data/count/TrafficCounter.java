@@ -123,8 +123,8 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
         }
     }
 
-    /// Counts the next message of `sender` as possibly lost, because the gateway resets a half-closed connection that
-    /// the Device has kept open.
+    /// Counts the next message of `sender` as possibly lost, because the gateway resets a half-closed connection
+    /// that the Device has kept open.
     ///
     /// @param ignored whether the Device has written on after the half-close. Only that is a trouble, because most
     ///     quiet Devices notice the close before they write.

@@ -100,7 +100,10 @@ final class HypotheticalRun {
         cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
         var kind = Explanation.Kind.HYPOTHETICAL;
         var built = new ExplanationBuilder(kind, record(cause, request), state.clusters.currentSnapshot()).build();
-        var stages = built.stages().stream().map(this::withFailures).map(this::withTenant).toList();
+        var stages = built.stages().stream()
+                .map(this::withFailures)
+                .map(this::withTenant)
+                .toList();
         return new Explanation(kind, built.exchange(), stages, withCurrentDetails(built.directors()), null);
     }
 
@@ -321,8 +324,8 @@ final class HypotheticalRun {
         return choice.remaining() == 0 ? cluster.noDirectorCause(choice) : null;
     }
 
-    /// The index of the Director of the trace or the resource that is asked about; negative if the question does not
-    /// name what the cluster hashes.
+    /// The index of the Director of the trace or the resource that is asked about; negative if the question does
+    /// not name what the cluster hashes.
     private int ownerOfAsked(BalancingSettings balancing, DirectorPicker picker, long owners) {
         if (balancing.splitsTraces()) {
             var id = asked.traceId();

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param resource the resource's attributes; empty if no export is asked about
 record ResourceTenant(Map<String, String> resource) {
 
-    /// Returns the verdict on the resource, given the `result` for its export. If the token allows the tenant that the
-    /// resource names, it is sent as a token of that tenant would send it.
+    /// Returns the verdict on the resource, given the `result` for its export. If the token allows the tenant that
+    /// the resource names, it is sent as a token of that tenant would send it.
     StageResult<AuthenticatedExchange> applyTo(StageResult<AuthenticatedExchange> result, RoutableRequest request) {
         var export = switch (result) {
             case StageResult.Passed(var passed) -> passed;

@@ -149,7 +149,6 @@ public final class FairShare {
         /// The highest recent mean of the bytes that were accepted from the flow's heavy addresses in a second.
         double provenRate;
 
-
         @Nullable
         Long heldNanos;
 
@@ -283,9 +282,13 @@ public final class FairShare {
     /// Marks as light those that offer less than the heaviest by `factor`, and that fit into what the Directors
     /// accept together with all lighter ones.
     private void markLight(Collection<? extends Sums> all, int factor, long nowNanos) {
-        double room = LIGHT_PART * all.stream().mapToDouble(each -> each.accepted).sum();
+        double room =
+                LIGHT_PART * all.stream().mapToDouble(each -> each.accepted).sum();
         if (nowNanos - startNanos < DOWN_NANOS) {
-            room = Math.max(room, EARLY_LIGHT_PART * all.stream().mapToDouble(each -> each.offered).sum());
+            room = Math.max(
+                    room,
+                    EARLY_LIGHT_PART
+                            * all.stream().mapToDouble(each -> each.offered).sum());
         }
         var sorted = all.stream().sorted(LIGHTEST_FIRST).toList();
         for (Sums each : sorted) {

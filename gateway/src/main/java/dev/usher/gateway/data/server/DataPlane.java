@@ -272,8 +272,8 @@ public final class DataPlane {
         }
     }
 
-    /// What happened to the exchanges of `cluster` since the previous call, or since it was added. Waits for no event
-    /// loop.
+    /// What happened to the exchanges of `cluster` since the previous call, or since it was added. Waits for no
+    /// event loop.
     public TrafficLedger takeTrafficLedger(ClusterName cluster) {
         return loops.states().stream()
                 .map(state -> state.clusters.takeTrafficLedger(cluster))
@@ -364,7 +364,8 @@ public final class DataPlane {
         return loops.collect(state -> state.http.clients.connections(), Integer::sum);
     }
 
-    /// Number of HTTP connections that have not sent a request yet, and of TCP connections that are not authorised yet.
+    /// Number of HTTP connections that have not sent a request yet, and of TCP connections that are not authorised
+    /// yet.
     public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
         return loops.collect(EventLoopState::connectionsAwaitingFirstRequest, Integer::sum);
     }

@@ -69,7 +69,8 @@ public final class FairShares implements MetricSource {
     private static FairShare.Sender senderOf(HttpExchange exchange) {
         var routed = exchange.authenticated().routed();
         var request = exchange.requestHead();
-        long signal = HashKeys.of(request.bytes, request.pathStart, request.pathEnd) + routed.service().hashCode();
+        long signal = HashKeys.of(request.bytes, request.pathStart, request.pathEnd)
+                + routed.service().hashCode();
         return new FairShare.Sender(Tenant.of(exchange.authenticated()), signal, routed.source());
     }
 
@@ -110,7 +111,8 @@ public final class FairShares implements MetricSource {
         long nowNanos = ticker.nanos();
         return clusters.entrySet().stream()
                 .sorted(Comparator.comparing(each -> each.getKey().value()))
-                .flatMap(each -> Stream.ofNullable(FairShareFindings.of(each.getKey(), each.getValue().held(nowNanos))))
+                .flatMap(each -> Stream.ofNullable(
+                        FairShareFindings.of(each.getKey(), each.getValue().held(nowNanos))))
                 .toList();
     }
 

@@ -47,9 +47,9 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     /// The route of a selector, which those from [#withAttributes] share with it.
     private static final class Route {
-        /// The exchange whose route names the cluster and the service. It is kept without its allow-lists and deny
-        /// lists, because queues, shared connections and judges of closes keep a selector for longer than any
-        /// snapshot.
+        /// The exchange whose route names the cluster and the service. It is kept without its allow-lists and
+        /// deny lists, because queues, shared connections and judges of closes keep a selector for longer than
+        /// any snapshot.
         AuthenticatedExchange exchange;
 
         Map<String, String> attributes;

@@ -167,7 +167,8 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                     routed, request, service.rotation().cluster(), true));
         }
         exchange.compareAnswerBy(service.endpoints().peers, owner == null ? query.bindingKey() : 0);
-        long withoutRoom = exchange.furtherOffers == null ? 0 : service.endpoints().withoutRoom(exchange.eventNanos());
+        long withoutRoom =
+                exchange.furtherOffers == null ? 0 : service.endpoints().withoutRoom(exchange.eventNanos());
         var choice = service.picker().choose(query.withoutRoomAt(withoutRoom));
         exchange.summary().setChoice(choice);
         return sessions == null || owner != null || tried.any()

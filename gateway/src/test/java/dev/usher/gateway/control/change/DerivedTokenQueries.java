@@ -24,8 +24,8 @@ interface DerivedTokenQueries extends ReadTransaction {
     @Override
     default boolean hasUnrevokedToken(ClusterName cluster, TokenName name) {
         return tokens().stream()
-                .anyMatch(
-                        token -> token.clusters().contains(cluster) && token.name().equals(name));
+                .anyMatch(token ->
+                        token.clusters().contains(cluster) && token.name().equals(name));
     }
 
     @Override

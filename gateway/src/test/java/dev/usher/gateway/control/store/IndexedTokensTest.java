@@ -36,7 +36,8 @@ class IndexedTokensTest {
 
     @Test
     void theFirstToExpireFollowsTheClockInBothDirections() {
-        assertThat(Stream.of(5, 19, 20, 40, 5).map(now -> ids(List.copyOf(tokens.firstToExpire(now).values()))))
+        assertThat(Stream.of(5, 19, 20, 40, 5)
+                        .map(now -> ids(List.copyOf(tokens.firstToExpire(now).values()))))
                 .containsExactly("2", "2", "1", "", "2");
     }
 

@@ -102,11 +102,14 @@ class TrafficVerdictTest {
             figures.spools(SpoolBacklog.State.HOLDING, 8000, 40).ignoresDevice();
         }
 
-        assertThat(findings(UP)).filteredOn(Finding::needsAttention).singleElement().satisfies(finding -> {
-            assertThat(finding.subject().sender()).isEqualTo("0.0.0.7");
-            assertThat(finding.text()).startsWith("Directors of syslog do not answer the exports of 0.0.0.7: ");
-            assertThat(finding.words().nextStep()).contains("what the Device sends");
-        });
+        assertThat(findings(UP))
+                .filteredOn(Finding::needsAttention)
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.subject().sender()).isEqualTo("0.0.0.7");
+                    assertThat(finding.text()).startsWith("Directors of syslog do not answer the exports of 0.0.0.7: ");
+                    assertThat(finding.words().nextStep()).contains("what the Device sends");
+                });
     }
 
     @Test

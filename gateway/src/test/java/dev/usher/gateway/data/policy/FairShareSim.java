@@ -145,8 +145,11 @@ class FairShareSim {
         var limit = Limit.values()[random.nextInt(Limit.values().length)];
         var flood = new SimulatedFlood(random.nextLong(), limit, random.nextInt(1, 3), random.nextInt(1, 5));
         flood.enabled = enabled;
-        double[] weights = random.doubles(random.nextInt(1, 9)).map(each -> Math.exp(4 * each)).toArray();
-        double sum = IntStream.range(0, weights.length).mapToDouble(i -> weights[i]).sum();
+        double[] weights = random.doubles(random.nextInt(1, 9))
+                .map(each -> Math.exp(4 * each))
+                .toArray();
+        double sum =
+                IntStream.range(0, weights.length).mapToDouble(i -> weights[i]).sum();
         double load = CAPACITY * random.nextDouble(0.2, 0.7);
         for (int i = 0; i < weights.length; i++) {
             double size = random.nextDouble(0.5, 2);
@@ -163,7 +166,8 @@ class FairShareSim {
             case 2 -> flood.disturb(flood.directors.subList(0, 1), random.nextDouble(), seconds);
             case 3 ->
                 flood.agents.stream()
-                        .filter(each -> List.of("t0", "t1").contains(each.sender.tenant().name()))
+                        .filter(each -> List.of("t0", "t1")
+                                .contains(each.sender.tenant().name()))
                         .forEach(each -> each.quota = each.perSecond * random.nextDouble(0.1, 0.9));
             case 4 -> flood.agents.forEach(each -> each.quota = each.sender.signal() == 0 ? 0 : each.quota);
             default -> flood.add(CAPACITY * random.nextDouble(0.5, 5));

@@ -32,7 +32,8 @@ final class SimulatedFlood {
         WHOLE_SECONDS,
         /// The same, but all Directors refuse in the same seconds.
         WHOLE_SECONDS_TOGETHER,
-        /// A Director refuses while the requests of about the last second exceed its rate, refused ones included.
+        /// A Director refuses while the requests of about the last second exceed its rate, refused ones
+        /// included.
         COUNTS_REFUSALS
     }
 
@@ -133,7 +134,8 @@ final class SimulatedFlood {
         this.random = new Random(seed);
         this.limit = limit;
         this.gateways = new FairShare[gatewayCount];
-        this.directors = IntStream.range(0, directorCount).mapToObj(_ -> new Director()).toList();
+        this.directors =
+                IntStream.range(0, directorCount).mapToObj(_ -> new Director()).toList();
         if (limit == Limit.WHOLE_SECONDS_TOGETHER) {
             every(1, () -> checkQueues(directors));
         } else {
@@ -154,7 +156,8 @@ final class SimulatedFlood {
 
     private static void checkQueues(List<Director> together) {
         together.forEach(Director::drain);
-        double seconds = together.stream().mapToDouble(each -> each.queuedSeconds).sum();
+        double seconds =
+                together.stream().mapToDouble(each -> each.queuedSeconds).sum();
         together.forEach(each -> each.refusing = seconds > 2 * together.size());
     }
 
@@ -204,7 +207,9 @@ final class SimulatedFlood {
     }
 
     private void offer(Request request, boolean light, int furtherOffers) {
-        var withRoom = light ? directors.stream().filter(each -> now - each.lastRefused >= 1).toList() : directors;
+        var withRoom = light
+                ? directors.stream().filter(each -> now - each.lastRefused >= 1).toList()
+                : directors;
         var candidates = withRoom.isEmpty() ? directors : withRoom;
         boolean taken = candidates.get(random.nextInt(candidates.size())).take(request);
         var pause = light && !taken ? FairShare.pauseAfter(furtherOffers) : null;

@@ -108,7 +108,9 @@ class FairShareIT {
     private void checkFlood(boolean grpc, int loops, int gatewayCount, int seconds) throws IOException {
         try (var directors = new LimitedDirectors(time, 20, 20);
                 var first = options(directors, true).eventLoops(loops).start();
-                var second = gatewayCount == 1 ? null : options(directors, true).eventLoops(loops).start()) {
+                var second = gatewayCount == 1
+                        ? null
+                        : options(directors, true).eventLoops(loops).start()) {
             var gateways = second == null ? List.of(first) : List.of(first, second);
             // The test waits for each answer, so the Directors let the time of a pause pass.
             directors.onRefusal(request -> time.skip(Duration.ofMillis(isQuiet(request.getHeader(TOKEN)) ? 50 : 0)));
@@ -242,8 +244,7 @@ class FairShareIT {
                 .listener("target: {cluster: a}")
                 .clusters("""
                         [{name: a, directors: ['127.0.0.1:%d', '127.0.0.1:%d'], balancing: {%s},
-                          access: {tokens: {enabled: true, list: [%s]}}}]"""
-                        .formatted(directors.port(0), directors.port(1), balancing, tokens));
+                          access: {tokens: {enabled: true, list: [%s]}}}]""".formatted(directors.port(0), directors.port(1), balancing, tokens));
     }
 
     private static String token(String name, String attributes) {
@@ -251,8 +252,7 @@ class FairShareIT {
                 .formatted(name, TestGatewayOptions.digest("key-" + name), attributes);
     }
 
-    private static ReceivedResponse post(RawClient client, String path, String fields, String body)
-            throws IOException {
+    private static ReceivedResponse post(RawClient client, String path, String fields, String body) throws IOException {
         client.send("POST %s HTTP/1.1\r\nHost: a\r\n%sContent-Length: %d\r\n\r\n%s"
                 .formatted(path, fields, body.length(), body));
         return client.reply();

@@ -108,7 +108,8 @@ class SyslogTenantsIT {
             ConnectionFaults.await("both are spooled", () -> gateway.ledger().spooled() == 2);
 
             gateway.setHealth("a", DirectorHealth.UP);
-            ConnectionFaults.await("one has left the spool", () -> gateway.ledger().confirmed() == 1);
+            ConnectionFaults.await(
+                    "one has left the spool", () -> gateway.ledger().confirmed() == 1);
             assertThat(store.tenantsAndTexts()).containsExactly("pay known");
 
             register(gateway, Map.of(1, "net"));
@@ -157,7 +158,8 @@ class SyslogTenantsIT {
         var own = authority.issue(folder, "gateway", "localhost");
         var tls = ", tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s}"
                 .formatted(own.certificate(), own.key(), Files.writeString(folder.resolve("ca"), authority.caPem()));
-        var sockets = authority.serverContext(authority.issue(folder, "fw,OU=net")).getSocketFactory();
+        var sockets =
+                authority.serverContext(authority.issue(folder, "fw,OU=net")).getSocketFactory();
         try (var gateway = start(TCP + tls);
                 var device = sockets.createSocket("127.0.0.1", gateway.port())) {
             Sockets.write(device, "early\n");
@@ -208,16 +210,18 @@ class SyslogTenantsIT {
     /// Makes a cluster take its tenants from attributes, which a file without a store does not allow for Devices.
     private static ConfigurationSnapshot withTenantsAt(ClusterName name, ConfigurationSnapshot snapshot) {
         var clusters = new HashMap<>(snapshot.clusters());
-        clusters.computeIfPresent(name, (_, old) -> new Cluster(
+        clusters.computeIfPresent(
                 name,
-                true,
-                old.directors(),
-                null,
-                false,
-                old.tokens(),
-                List.of(),
-                old.policies(),
-                Map.of(SampleClusters.HTTP, serviceWithTenants())));
+                (_, old) -> new Cluster(
+                        name,
+                        true,
+                        old.directors(),
+                        null,
+                        false,
+                        old.tokens(),
+                        List.of(),
+                        old.policies(),
+                        Map.of(SampleClusters.HTTP, serviceWithTenants())));
         return new ConfigurationSnapshot(snapshot.version() + 1, snapshot.listeners(), clusters);
     }
 

@@ -160,8 +160,7 @@ public record ClusterAccessSettings(
 
     /// Returns a copy with another list of tokens, and other revoked tokens. The address lists and the issuers
     /// stay.
-    public ClusterAccessSettings withTokens(
-            List<AccessTokenSettings> list, Map<TokenDigest, RevokedToken> revoked) {
+    public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, RevokedToken> revoked) {
         return new ClusterAccessSettings(
                 restriction, deny, denyFile, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
     }

@@ -17,8 +17,8 @@ public record ServiceQuery(List<Argument> arguments) {
 
     public static final ServiceQuery NONE = new ServiceQuery(List.of());
 
-    /// How many arguments a sender's query may have where a service sets some. Go's library ignores a whole query of
-    /// more than 10,000 arguments, and so would ignore those of the service too.
+    /// How many arguments a sender's query may have where a service sets some. Go's library ignores a whole query
+    /// of more than 10,000 arguments, and so would ignore those of the service too.
     public static final int SENDER_ARGUMENTS_MAX = 1000;
 
     private static final int COUNT_MAX = 16;
@@ -39,14 +39,15 @@ public record ServiceQuery(List<Argument> arguments) {
     /// One argument, whose value is `before`, the value of `attribute` and `after`.
     ///
     /// @param attribute the name of the sender's attribute; null for a fixed value
-    public record Argument(String name, String before, @Nullable String attribute, String after) {
+    public record Argument(
+            String name, String before, @Nullable String attribute, String after) {
 
         private static final Pattern SYNTAX = Pattern.compile("(\\w[\\w.-]{0,63}(?:\\[])?)=([ -~&&[^&$]]{1,1024})");
         private static final Pattern PLACEHOLDER = Pattern.compile("\\{(" + NameSyntax.REGEX + ")}");
         private static final Pattern ENCODED = Pattern.compile("%\\p{XDigit}{2}");
 
-        /// Other braces must enclose a selector or a JSON object. A misspelled placeholder would otherwise be one
-        /// fixed value for all tenants.
+        /// Other braces must enclose a selector or a JSON object. A misspelled placeholder would otherwise be
+        /// one fixed value for all tenants.
         private static final Pattern TEXT = Pattern.compile("[^{}]*(\\{(?=[^{}]*[=:])[^{}\"']*[\"'][^{}]*})?");
 
         static Argument parse(String text) {
@@ -93,8 +94,8 @@ public record ServiceQuery(List<Argument> arguments) {
                 .toList();
     }
 
-    /// Returns the name of a needed attribute for which `attributes` has no plain value, or null if there is none. A
-    /// quote or a comma could end the value early within a selector or a list. Allocates nothing.
+    /// Returns the name of a needed attribute for which `attributes` has no plain value, or null if there is none.
+    /// A quote or a comma could end the value early within a selector or a list. Allocates nothing.
     public @Nullable String missingAttribute(Map<String, String> attributes) {
         for (int i = 0; i < arguments.size(); i++) {
             var name = arguments.get(i).attribute;
@@ -123,8 +124,8 @@ public record ServiceQuery(List<Argument> arguments) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /// Whether some backend takes an argument with the decoded name `sent` for one of these. Case does not count, nor
-    /// does an index in brackets: VictoriaMetrics reads `extra_filters[]` as `extra_filters`.
+    /// Whether some backend takes an argument with the decoded name `sent` for one of these. Case does not count,
+    /// nor does an index in brackets: VictoriaMetrics reads `extra_filters[]` as `extra_filters`.
     public boolean replaces(String sent) {
         var name = withoutIndex(sent);
         return arguments.stream().anyMatch(each -> withoutIndex(each.name).equalsIgnoreCase(name));
@@ -147,8 +148,8 @@ public record ServiceQuery(List<Argument> arguments) {
     /// VictoriaMetrics with any attribute.
     List<Argument> withTenant() {
         return arguments.stream()
-                .filter(each -> each.attribute != null
-                        && (each.attribute.equals("tenant") || each.name.equals("extra_label")))
+                .filter(each ->
+                        each.attribute != null && (each.attribute.equals("tenant") || each.name.equals("extra_label")))
                 .toList();
     }
 }

@@ -115,7 +115,14 @@ public record ServiceSettings(
                     + " their own encoding.");
 
     static final Section<ServiceSettings> KEYS = Section.of(
-                    ServiceSettings.class, PROTOCOL, TLS, HEADERS, PATH_PREFIX, ServiceQuery.KEY, HOST, TRACES,
+                    ServiceSettings.class,
+                    PROTOCOL,
+                    TLS,
+                    HEADERS,
+                    PATH_PREFIX,
+                    ServiceQuery.KEY,
+                    HOST,
+                    TRACES,
                     COMPRESSION)
             .derive("tls", values -> values.get(TLS).toTls())
             .getter("tls", service -> TlsSection.of(service.tls));

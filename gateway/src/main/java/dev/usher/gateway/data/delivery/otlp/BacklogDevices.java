@@ -78,8 +78,8 @@ final class BacklogDevices implements RefusalPolicy.BacklogFacts {
     }
 
     /// Whether the status names `device` as the reason why its own request has no answer: its previous request got
-    /// none either, and Directors have accepted others meanwhile. That holds until the Device gets an answer, because
-    /// it may keep the others from sending.
+    /// none either, and Directors have accepted others meanwhile. That holds until the Device gets an answer,
+    /// because it may keep the others from sending.
     ///
     /// @param overtaken whether a request was accepted that was sent no earlier than that of the Device
     boolean isIgnored(IpAddress device, boolean overtaken) {

@@ -105,7 +105,8 @@ public interface LogExporter {
                             && outcome != ExchangeOutcome.TOO_LARGE;
         }
 
-        /// Returns this answer as a push-back if `director` has shown that a limit gives it, and else unchanged.
+        /// Returns this answer as a push-back if `director` has shown that a limit gives it, and else
+        /// unchanged.
         Answer meaningAt(SyslogExportHistory director, long nanos) {
             return !pushesBack() && director.isAnswerOfLimit(code, nanos)
                     ? new Answer(ExchangeOutcome.UNAVAILABLE, code, waitMillis, rejectedRecords, quote)

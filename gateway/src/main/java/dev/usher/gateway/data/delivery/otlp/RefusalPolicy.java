@@ -119,8 +119,8 @@ final class RefusalPolicy {
         LEAVE_DIRECTOR,
         /// Send the messages again at once, in smaller requests.
         SEND_SMALLER,
-        /// Send alone the later message that [Attempt#nextTestMessage] names, to see whether the Director accepts
-        /// anything.
+        /// Send alone the later message that [Attempt#nextTestMessage] names, to see whether the Director
+        /// accepts anything.
         SEND_TEST_MESSAGE,
         /// Send alone the last message that the Device has in this export, to see whether the Director
         /// accepts it.
@@ -372,13 +372,14 @@ final class RefusalPolicy {
                     && (devices > FEW_DEVICES || isRepeatedBy(devices, messages));
         }
 
-        /// Whether a request with so many of the refused Devices and so many messages holds all of the refused request.
+        /// Whether a request with so many of the refused Devices and so many messages holds all of the refused
+        /// request.
         boolean isRepeatedBy(int devices, int messages) {
             return last != null && devices >= last.devices && messages >= last.messages;
         }
 
-        /// Whether the Device is throttled or gets no answer while others are accepted, so that its messages are
-        /// likely to wait for long.
+        /// Whether the Device is throttled or gets no answer while others are accepted, so that its messages
+        /// are likely to wait for long.
         boolean blocksOthers() {
             return state instanceof Suspect && last != null && (last.answer.throttles() || last.answer.isTimeout());
         }
@@ -742,8 +743,8 @@ final class RefusalPolicy {
                     : new Front(firstStamp, request.messages);
         }
 
-        /// Whether the other Devices pause, so that this Device goes first. They do at its first strike, at most once
-        /// in 15 s, because they may only have been quicker at a limit.
+        /// Whether the other Devices pause, so that this Device goes first. They do at its first strike, at
+        /// most once in 15 s, because they may only have been quicker at a limit.
         private boolean goesFirstOnce(Refusal refusal, int strikesBefore) {
             return !kind.isAsideReplay()
                     && strikesBefore == 0
@@ -825,8 +826,8 @@ final class RefusalPolicy {
             return later.inExport > 0 ? Action.SEND_TEST_MESSAGE : chooseNewerTestMessage(later, nowNanos);
         }
 
-        /// Chooses the message for [Action#SEND_TEST_MESSAGE], and returns its index among the `later` messages of the
-        /// export.
+        /// Chooses the message for [Action#SEND_TEST_MESSAGE], and returns its index among the `later` messages
+        /// of the export.
         int nextTestMessage(int later) {
             return searching().search.nextTestMessage(later);
         }
@@ -898,8 +899,8 @@ final class RefusalPolicy {
             backOff(cause(), searching().refusal.messages(), nowNanos);
         }
 
-        /// Ends the Device's wait, because some of its messages have left. An aside replay expects refusals, so it
-        /// also stops counting as delayed.
+        /// Ends the Device's wait, because some of its messages have left. An aside replay expects refusals, so
+        /// it also stops counting as delayed.
         private void onProgress() {
             director.backoff.forget(key);
             firstDelayNanos = kind.isAsideReplay() ? null : firstDelayNanos;

@@ -149,8 +149,8 @@ public final class SyslogExportHistory {
         return last != null && nowNanos - last < SyslogExportTimes.WORKING * (budget.isLimited(nowNanos) ? 2 : 1);
     }
 
-    /// Notes that the endpoint has accepted, unchanged, messages to which it had given the answer `code`. The messages
-    /// were not the cause then, so the answer counts as a push-back for the next five minutes.
+    /// Notes that the endpoint has accepted, unchanged, messages to which it had given the answer `code`. The
+    /// messages were not the cause then, so the answer counts as a push-back for the next five minutes.
     void onAnswerOfLimit(String code, long nowNanos) {
         limitAnswerNanos.put(code, nowNanos);
     }

@@ -47,8 +47,8 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
         return new SpoolFolder(path, spool.listener(), protocol);
     }
 
-    /// Returns this folder and its numbered namesakes, such as `syslog.tcp.2`, in the order in which a gateway tries
-    /// them: first those with messages, and last those that do not exist.
+    /// Returns this folder and its numbered namesakes, such as `syslog.tcp.2`, in the order in which a gateway
+    /// tries them: first those with messages, and last those that do not exist.
     List<SpoolFolder> withNamesakes() {
         return IntStream.rangeClosed(1, NAMESAKES_MAX)
                 .mapToObj(number -> number == 1 ? path : path.resolveSibling(path.getFileName() + "." + number))

@@ -158,8 +158,8 @@ public final class SpoolQueue {
         return isWritable() && disk.space.pendingBytes() < SpoolDisk.PENDING_BYTES_MAX;
     }
 
-    /// Whether the reserve has room for the Devices of this target that have not moved to the [DeviceQueues]. It can
-    /// have room for them although the queue [#isFull].
+    /// Whether the reserve has room for the Devices of this target that have not moved to the [DeviceQueues]. It
+    /// can have room for them although the queue [#isFull].
     public boolean hasReserveForUnmovedDevices() {
         return isWritable() && target.space.hasReserveForMainQueue();
     }
@@ -185,8 +185,8 @@ public final class SpoolQueue {
         return disk.writeFault == null;
     }
 
-    /// Whether messages that would be lost otherwise can be stored, even beyond the spool's size. They cannot if the
-    /// disk takes no writes, or has only the room left that a spool never uses.
+    /// Whether messages that would be lost otherwise can be stored, even beyond the spool's size. They cannot if
+    /// the disk takes no writes, or has only the room left that a spool never uses.
     public boolean takesLastMessages() {
         return isWritable() && disk.space.diskHasRoomAtStop();
     }

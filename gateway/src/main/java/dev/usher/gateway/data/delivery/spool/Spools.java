@@ -187,8 +187,8 @@ public final class Spools implements MetricSource {
                 || !open.values().stream().allMatch(isInUse);
     }
 
-    /// Closes all spools, and blocks until each has written and synced what was appended, for up to 20 s each. Empty
-    /// spools are deleted.
+    /// Closes all spools, and blocks until each has written and synced what was appended, for up to 20 s each.
+    /// Empty spools are deleted.
     public synchronized void close() {
         for (var spool : open.values()) {
             spool.close(() -> deleteIfEmpty(spool.folder));

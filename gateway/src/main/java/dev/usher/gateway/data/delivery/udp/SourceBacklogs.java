@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class SourceBacklogs {
     private static final long REASSIGN_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /// How long new backlogs wait for the close of an old connection. A Director that hangs must not stop the others.
+    /// How long new backlogs wait for the close of an old connection. A Director that hangs must not stop the
+    /// others.
     private static final long HANDOVER_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// How many bytes of messages may wait even when the gateway's memory is exhausted.
@@ -287,7 +288,8 @@ public final class SourceBacklogs {
     /// Makes all backlogs stop using `director` at once, and returns how many of them had a transfer to it.
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         shared.countReceived();
-        return (int) outlets().filter(outlet -> outlet.backlog.cut(director, cause)).count();
+        return (int)
+                outlets().filter(outlet -> outlet.backlog.cut(director, cause)).count();
     }
 
     /// How many backlogs have messages that are not confirmed.
@@ -296,7 +298,8 @@ public final class SourceBacklogs {
     }
 
     public void measure(BacklogGauge gauge) {
-        outlets().map(outlet -> outlet.backlog)
+        outlets()
+                .map(outlet -> outlet.backlog)
                 .filter(Backlog::hasWaiting)
                 .forEach(backlog -> gauge.onWaiting(
                         backlog, Math.max(backlog.overflow.usedTime(backlog), (double) newBytes / queueBytes())));
@@ -443,8 +446,8 @@ public final class SourceBacklogs {
             return key == null && !own.equals(this);
         }
 
-        /// Isolates `source` only without a spool, which would take its messages out of the way. Nor does it while
-        /// a replaced backlog exists, because that may have further messages of the source.
+        /// Isolates `source` only without a spool, which would take its messages out of the way. Nor does it
+        /// while a replaced backlog exists, because that may have further messages of the source.
         @Override
         public boolean isolate(IpAddress source) {
             if (key != null || backlog.overflow.isDurable() || !replaced.isEmpty() || isolated.size() >= ISOLATED_MAX) {
@@ -474,8 +477,8 @@ public final class SourceBacklogs {
             endIsolationIfDue(callbacks.nowNanos());
         }
 
-        /// Returns this backlog's isolated sources to their usual backlog, if it has no messages left that theirs
-        /// could overtake, and no source has joined it for a minute.
+        /// Returns this backlog's isolated sources to their usual backlog, if it has no messages left that
+        /// theirs could overtake, and no source has joined it for a minute.
         void endIsolationIfDue(long nowNanos) {
             if (isIsolated() && backlog.isIdle() && nowNanos - lastUnusualNanos >= APART_NANOS) {
                 isolated.values().removeIf(this::equals);

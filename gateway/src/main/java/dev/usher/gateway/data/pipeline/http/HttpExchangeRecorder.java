@@ -60,7 +60,10 @@ record HttpExchangeRecorder(
         if (tap != null && token != null) {
             part.copyRequestLine(export);
             part.setDetail("part of tenant " + token.tenant() + (part.detail() == null ? "" : ": " + part.detail()));
-            tap.onRecord(record(part, Timings.total(part.totalNanos())), export.content().type(), null);
+            tap.onRecord(
+                    record(part, Timings.total(part.totalNanos())),
+                    export.content().type(),
+                    null);
         }
     }
 

@@ -237,8 +237,8 @@ public final class DatagramRelay {
         }
     }
 
-    /// Whether a session's place is needed for new senders, which this listener cannot relay without a session. Idle
-    /// sessions whose datagrams wait for a cluster that stays down would otherwise lock out those of other
+    /// Whether a session's place is needed for new senders, which this listener cannot relay without a session.
+    /// Idle sessions whose datagrams wait for a cluster that stays down would otherwise lock out those of other
     /// clusters.
     private boolean keepsOthersOut(DatagramSession session) {
         return !context.settings.allowsSharedSockets()

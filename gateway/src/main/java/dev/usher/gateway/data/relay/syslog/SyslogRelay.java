@@ -34,8 +34,8 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     /// While memory is short, a message that is incomplete for this long is truncated.
     private static final long INCOMPLETE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
-    /// How long the framer may wait for a line end that may never come. A message then arrives within a second, and a
-    /// line is not split by a segment that TCP has to send again.
+    /// How long the framer may wait for a line end that may never come. A message then arrives within a second, and
+    /// a line is not split by a segment that TCP has to send again.
     private static final long LINE_END_NANOS_MAX = Duration.ofMillis(650).toNanos();
 
     /// A connection that has brought nothing for this long has no backlog in its socket.

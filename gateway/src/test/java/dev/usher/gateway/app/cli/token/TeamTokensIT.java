@@ -52,7 +52,8 @@ class TeamTokensIT extends CommandFixture {
         assertThat(run(RELAY + "--tenants shop").failed(1)).contains("--tenant-from: missing beside tenants");
         assertThat(run(RELAY + "--tenant-from ns --tenants shop|pay,..,team-.*").failed(1))
                 .contains("\"shop|pay\" (expected", "\"..\" (expected", "\"team-.*\" (expected");
-        assertThat(run("import tokens --cluster made -f -", line + " tenant_from=ns").failed(2))
+        assertThat(run("import tokens --cluster made -f -", line + " tenant_from=ns")
+                        .failed(2))
                 .contains("attribute tenant_from", "by flags");
         assertThat(run("import tokens --cluster made -f - --tenant-from ns --tenants *", line)
                         .ok())

@@ -134,7 +134,8 @@ class SpoolsInOneFolderIT {
                 .containsExactly(SpoolBacklog.State.ORPHANED, SpoolBacklog.State.HOLDING);
         var finding = TrafficVerdict.of(List.of(), List.of(), backlogs).getFirst();
         assertThat(finding.needsAttention()).isTrue();
-        assertThat(finding.words().nextStep()).contains(unreadable.resolve(entry).toString(), "restart");
+        assertThat(finding.words().nextStep())
+                .contains(unreadable.resolve(entry).toString(), "restart");
     }
 
     @Test

@@ -48,7 +48,8 @@ class BulkheadIT {
     private final List<RawClient> clients = new ArrayList<>();
     private final StubDirector healthy = StubDirector.answering("healthy");
 
-    /// Answers `/quick` at once, and holds every other request until the release. It opens a WebSocket for `/socket`.
+    /// Answers `/quick` at once, and holds every other request until the release. It opens a WebSocket for
+    /// `/socket`.
     private final StubDirector holding = StubDirector.scripted("holding", connection -> {
         for (var request = connection.head(); request != null; request = connection.head()) {
             if (!request.line().contains("/quick")) {
@@ -92,7 +93,8 @@ class BulkheadIT {
 
     @Test
     void aHungTenantLeavesPlacesToTheOtherTenantsOfItsDirector() throws IOException {
-        try (var gateway = options(ALONE, tokens("acme", "acme", "globex"), LIMIT).start();
+        try (var gateway =
+                        options(ALONE, tokens("acme", "acme", "globex"), LIMIT).start();
                 Closeable _ = this::closeClients) {
             hold(gateway, post("/a", "key-0"), NINE_TENTHS);
 
@@ -325,7 +327,9 @@ class BulkheadIT {
         int logged = gateway.logEntries().size();
         try (var client = RawClient.connect(gateway.port())) {
             client.send(request);
-            await("the request arrives", () -> held.get() > before || gateway.logEntries().size() > logged);
+            await(
+                    "the request arrives",
+                    () -> held.get() > before || gateway.logEntries().size() > logged);
             assertThat(held).as("the requests at the Director").hasValue(before);
             assertThat(client.reply().status()).isEqualTo(503);
             assertThat(gateway.logEntry(logged).cause()).isEqualTo(RejectionCause.CONNECTION_LIMIT);

@@ -97,7 +97,8 @@ class ServiceQueryIT {
                 var gateway = start(store)) {
             victoria.awaitListening(store);
             int port = gateway.port();
-            var labels = IntStream.range(0, 20).mapToObj(i -> ",l" + i + "=\"a\"").collect(Collectors.joining());
+            var labels =
+                    IntStream.range(0, 20).mapToObj(i -> ",l" + i + "=\"a\"").collect(Collectors.joining());
 
             send(port, "pay", WRITE, "of_pay 1");
             send(port, "shop", WRITE + "?" + String.join("&", OWN_SPELLINGS), "by_query 1");

@@ -70,7 +70,8 @@ record NameSearch(InventoryReader.InventoryView view, ApiUser user, String text)
                         ? TokenListItem.declared(cluster.row().settings(), stored.declaredRevocations()).stream()
                                 .map(TokenListItem::row)
                         : stored.after(cluster.row().name(), "").stream()
-                                .filter(row -> row.cluster().equals(cluster.row().name())));
+                                .filter(row ->
+                                        row.cluster().equals(cluster.row().name())));
     }
 
     private Stream<SearchResult> listeners(List<GatewayDirectory.Entry> gateways) {

@@ -26,7 +26,8 @@ public interface DirectorStream extends BodySink, RelaySink {
     /// Returns how many bytes of the response's body were received, including the framing of HTTP/1.1 chunks.
     long receivedBytes();
 
-    /// Whether the protocol lets a Director tell that it has not processed a request, which another one may then get.
+    /// Whether the protocol lets a Director tell that it has not processed a request, which another one may then
+    /// get.
     boolean reportsUnprocessed();
 
     /// Whether this stream sends nothing before the request's body is complete, so that a slow client holds

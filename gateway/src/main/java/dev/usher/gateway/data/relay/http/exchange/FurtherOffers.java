@@ -88,7 +88,8 @@ public final class FurtherOffers implements BodySink {
                 grpcStatus == null ? -1 : GrpcFields.waitMillis(response.text(0, response.length)));
         var next = Duration.ofMillis(Math.max(askedMillis, planned.toMillis()));
         // A tenth of the sender's deadline is left for the answer.
-        long deadlineNanos = Math.min(GrpcFields.timeoutNanos(request), exchange.responseTimeout().toNanos());
+        long deadlineNanos = Math.min(
+                GrpcFields.timeoutNanos(request), exchange.responseTimeout().toNanos());
         long passedNanos = exchange.eventNanos() - exchange.summary().startedNanos();
         if (next.compareTo(Duration.ofNanos(Math.min(LATEST_NANOS, deadlineNanos / 10 * 9) - passedNanos)) > 0) {
             return false;

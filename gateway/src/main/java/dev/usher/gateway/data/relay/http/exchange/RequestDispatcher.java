@@ -49,7 +49,8 @@ public interface RequestDispatcher {
     /// Called when an authorised request has ended, unless it has become a WebSocket.
     default void onEnded(HttpExchange exchange) {}
 
-    /// Whether a session of the client at a Director is ending, so that the client must connect and authenticate again.
+    /// Whether a session of the client at a Director is ending, so that the client must connect and authenticate
+    /// again.
     ///
     /// @param challenge whether the current response is a step of a handshake, which may finish first
     default boolean endsSession(boolean challenge) {

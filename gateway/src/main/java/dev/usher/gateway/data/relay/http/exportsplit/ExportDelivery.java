@@ -235,7 +235,9 @@ final class ExportDelivery {
         var erred = parts.size() > 1 ? split.erred() : null;
         var source = erred == null ? split.content() : erred.content;
         var contents = whole == null
-                ? parts.stream().map(part -> source.part(part, split.encoding())).toList()
+                ? parts.stream()
+                        .map(part -> source.part(part, split.encoding()))
+                        .toList()
                 : List.of(source.counted(whole.resources()));
         if (source.count() == 0 && !tryTakeHeap(contents)) {
             parts.forEach(part -> source.part(part, split.encoding()).release(memory));
@@ -286,7 +288,11 @@ final class ExportDelivery {
                 outcome.onSplit(content.count(), 1);
             }
             // Without routing, even a fallback that has a hash gets each tenant's part at any Director.
-            sendTo(erred != null ? erred.owner : tenants == null ? split.ranking().director(index) : null, content);
+            sendTo(
+                    erred != null
+                            ? erred.owner
+                            : tenants == null ? split.ranking().director(index) : null,
+                    content);
         }
     }
 

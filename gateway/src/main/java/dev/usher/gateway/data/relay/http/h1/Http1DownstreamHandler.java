@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// answered, so a client that does not read its responses can send no more. *Confined to one event loop.*
 public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<ByteBuf> implements ClientConnection {
 
-    /// A connection counts as busy for this long after a response. The time is no whole number of seconds, so that a
-    /// close does not meet the request of an Agent that sends every second or every other one.
+    /// A connection counts as busy for this long after a response. The time is no whole number of seconds, so that
+    /// a close does not meet the request of an Agent that sends every second or every other one.
     private static final long BUSY_NANOS = Duration.ofMillis(1500).toNanos();
 
     private final ClientConnectionContext context;
@@ -256,8 +256,8 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         return state == DownstreamState.HEAD && input.isEmpty() && !isBusy();
     }
 
-    /// Whether the client is between two requests. That is so if the last response has just ended or the next head has
-    /// just begun, each of which starts a timeout. It is also so if a request has arrived while the event loop
+    /// Whether the client is between two requests. That is so if the last response has just ended or the next head
+    /// has just begun, each of which starts a timeout. It is also so if a request has arrived while the event loop
     /// stalled.
     private boolean isBusy() {
         return input.hadRequest()

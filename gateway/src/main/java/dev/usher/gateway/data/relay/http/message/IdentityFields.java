@@ -35,7 +35,8 @@ public final class IdentityFields {
 
     private final int serviceBytes;
 
-    /// Keeps the fields of a connection's last request, as the next mostly has the same. *Confined to one event loop.*
+    /// Keeps the fields of a connection's last request, as the next mostly has the same. *Confined to one event
+    /// loop.*
     public static final class Cache {
         private IdentityFields last = NONE;
 

@@ -90,9 +90,13 @@ class HarmlessSplitIT {
     void aRepeatBringsOnlyWhatNoDirectorHasAccepted(String hashOn, boolean directorsChange) {
         throttle();
         try (var gateway = start(hashOn, "")) {
-            assertThat(directors.export(gateway, GRPC, export, "grpc-timeout", "61S").status())
+            assertThat(directors
+                            .export(gateway, GRPC, export, "grpc-timeout", "61S")
+                            .status())
                     .isEqualTo(14);
-            assertThat(directors.export(gateway, GRPC, export, "grpc-timeout", "62S").status())
+            assertThat(directors
+                            .export(gateway, GRPC, export, "grpc-timeout", "62S")
+                            .status())
                     .isEqualTo(14);
             odd.otherwise = null;
             if (directorsChange) {
@@ -207,7 +211,8 @@ class HarmlessSplitIT {
     }
 
     private void assertEachSpanOnce() {
-        var taken = directors.all.stream().flatMap(each -> each.spans().stream()).toList();
+        var taken =
+                directors.all.stream().flatMap(each -> each.spans().stream()).toList();
         assertThat(taken.size()).isEqualTo(Samplers.spansOf(export).size());
         assertThat(taken).containsExactlyInAnyOrderElementsOf(Samplers.spansOf(export));
     }

@@ -102,7 +102,10 @@ class SmallHeapIT {
         var process = ProcessHandle.of(gateway.pid()).orElseThrow();
         var before = process.info().totalCpuDuration().orElseThrow();
         var delivered = new AtomicInteger();
-        Stream.generate(() -> send(body, delivered, 100)).limit(senders).toList().forEach(CompletableFuture::join);
+        Stream.generate(() -> send(body, delivered, 100))
+                .limit(senders)
+                .toList()
+                .forEach(CompletableFuture::join);
         assertThat(delivered).hasValueGreaterThanOrEqualTo(DELIVERIES);
         return process.info().totalCpuDuration().orElseThrow().minus(before).dividedBy(delivered.get());
     }
@@ -146,11 +149,7 @@ class SmallHeapIT {
                 listeners: [{name: agents, address: "127.0.0.1:%d", target: {cluster: main}}]
                 clusters: [{name: main, directors: %s, %s, services: {default: {traces: {export_size: 64MiB%s}}}}]
                 """.formatted(
-                        new LocalPorts().findFree(),
-                        port,
-                        Samplers.addresses(samplers.all),
-                        TraceSplitIT.BALANCING,
-                        moreKeys));
+                new LocalPorts().findFree(), port, Samplers.addresses(samplers.all), TraceSplitIT.BALANCING, moreKeys));
         // The second compiler's CPU time would count as that of the exports.
         var options = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", directMemory);
         var gateway = JavaProcess.start(folder.resolve("log"), options, Usher.class, "gateway", file.toString());

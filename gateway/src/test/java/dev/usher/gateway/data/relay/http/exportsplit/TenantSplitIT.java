@@ -204,7 +204,8 @@ class TenantSplitIT {
             var reply = post(gateway, "none", PROTOBUF, "/v1/logs", teams(250).toByteArray());
             ConnectionFaults.await("the first parts arrive", () -> held.size() >= PartWindow.IN_FLIGHT_MAX);
             assertThat(directors.all.stream()
-                            .mapToLong(each -> gateway.directorState(each.name()).inFlight())
+                            .mapToLong(
+                                    each -> gateway.directorState(each.name()).inFlight())
                             .sum())
                     .isEqualTo(PartWindow.IN_FLIGHT_MAX);
             directors.all.forEach(each -> each.otherwise = null);
@@ -248,7 +249,10 @@ class TenantSplitIT {
             var resource = Resource.newBuilder().addAttributes(TraceBatches.attribute("service.name", "service-" + i));
             if (name.equals("42")) {
                 resource.addAttributes(
-                        0, KeyValue.newBuilder().setKey(NAMESPACE).setValue(AnyValue.newBuilder().setIntValue(42)));
+                        0,
+                        KeyValue.newBuilder()
+                                .setKey(NAMESPACE)
+                                .setValue(AnyValue.newBuilder().setIntValue(42)));
             } else if (!name.isEmpty()) {
                 resource.addAttributes(TraceBatches.attribute(NAMESPACE, name));
             }
