@@ -70,7 +70,10 @@ final class BusyGateway implements AutoCloseable {
                   - {name: west-2, address: 127.0.0.1, port: %6$d, services: {http: %3$d, syslog: %4$d}}
                   - {name: west-3, address: 127.0.0.1, port: %7$d, services: {http: %3$d, syslog: %4$d}}
               - {name: samplers, directors: ["127.0.0.1:%3$d"], balancing: {policy: consistent_hash, hash_on: trace_id}}
-              - {name: by-service, directors: ["127.0.0.1:%3$d"], balancing: {policy: consistent_hash, hash_on: resource}}
+              - name: by-service
+                directors: ["127.0.0.1:%3$d"]
+                balancing: {policy: consistent_hash, hash_on: resource}
+                access: {tokens: {list: [{name: r, digest: "%2$s", expires: unlimited, tenant_from: team, tenants: [a]}]}}
               - name: wide
                 discover: {dns: localhost, services: {http: %3$d}}
                 access: {tokens: {enabled: false, issuers: [{name: i, issuer: "http://127.0.0.1:%3$d", audience: a, subjects: [s]}]}}
@@ -144,8 +147,8 @@ final class BusyGateway implements AutoCloseable {
             client.send("GET /events HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + token.reveal() + "\r\n\r\n");
             assertThat(client.reply().status()).isEqualTo(200);
             for (var signal : new String[] {"traces", "metrics"}) {
-                client.send("POST /v1/" + signal
-                        + " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}");
+                client.send("POST /v1/" + signal + " HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + token.reveal()
+                        + "\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}");
                 assertThat(client.reply().status()).isEqualTo(200);
             }
         }
