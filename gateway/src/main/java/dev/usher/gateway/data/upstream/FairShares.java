@@ -42,7 +42,7 @@ public final class FairShares implements MetricSource {
     }
 
     /// Returns whether an authorised request may go to a Director now, or false if its tenant is over its fair
-    /// share. A light tenant's request gets its [FurtherOffers].
+    /// share. A light tenant's request or part gets its [FurtherOffers].
     public boolean admit(HttpExchange exchange) {
         var routed = exchange.authenticated().routed();
         var share = clusters.get(routed.cluster().name());

@@ -52,7 +52,9 @@ record ServicePartDirectors(
         return new RequestDispatcher() {
             @Override
             public void connectUpstream(HttpExchange part) {
-                if (!ofTenant || part.triedDirectors().any() || reports.admitsShare(part)) {
+                // A part that has further offers already was admitted as light at its first attempt.
+                boolean admitted = part.triedDirectors().any() || part.furtherOffers != null;
+                if (!ofTenant || admitted || reports.admitsShare(part)) {
                     connector.accept(part, owner);
                 } else {
                     part.reject(RejectionCause.OVER_FAIR_SHARE);
@@ -61,7 +63,8 @@ record ServicePartDirectors(
 
             @Override
             public void onEnded(HttpExchange part) {
-                if (ofTenant) {
+                // Only the last offer of a part counts with its bytes.
+                if (ofTenant && (part.furtherOffers == null || !part.furtherOffers.isPlanned())) {
                     reports.onEnded(part);
                 }
             }

@@ -297,7 +297,7 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     public BodySink responseBody() {
-        if (furtherOffers != null && furtherOffers.isDiscarding()) {
+        if (furtherOffers != null && furtherOffers.isPlanned()) {
             return furtherOffers;
         }
         return sample != null ? sample : exportAnswer != null ? exportAnswer : towardsClient();

@@ -18,7 +18,7 @@ public interface RequestDispatcher {
     }
 
     /// Calls [#connectUpstream] after `pause`, unless the exchange has ended by then. Only a dispatcher that gives
-    /// requests [FurtherOffers] needs it.
+    /// whole requests [FurtherOffers] needs it.
     default void connectUpstreamAfter(Duration pause, HttpExchange exchange) {
         throw new IllegalStateException("further offer of a request that has no sender");
     }

@@ -358,19 +358,28 @@ final class ExportDelivery {
         if (next != null) {
             write(next);
         }
-        if (byResource && throttled.tryAdd(request, startNanos, slow::deadlineNanos)) {
+        if (request.takePause() instanceof Duration pause) {
+            queue.after(pause, task(() -> offerAgain(request, true)));
+        } else if (byResource && throttled.tryAdd(request, startNanos, slow::deadlineNanos)) {
             requests.remove(request);
         } else {
             settle(request);
         }
     }
 
-    private void offerAgain(PartRequest request) {
+    /// Sends a refused or throttled part again.
+    ///
+    /// @param light whether this is a further offer of fair shares, whose part has waited in `requests`
+    private void offerAgain(PartRequest request, boolean light) {
         if (request.content.at(routed()).atFallback() != request.content.atFallback()) {
             // The export has moved to its fallback meanwhile, so it can no longer use the Director that
             // throttled the part.
             settle(request);
             return;
+        }
+        if (light) {
+            requests.remove(request);
+            outcome.onPossiblyDuplicated(request.content.count());
         }
         outcome.onOfferedAgain(request);
         send(request.next(request.content, request.offers + 1));
@@ -483,7 +492,7 @@ final class ExportDelivery {
         var summary = request.exchange().summary();
         var failure = summary.failure();
         var owner = request.owner;
-        if (failure == ResponseFailure.DEADLINE_PASSED || !concernsDirector(summary.cause())) {
+        if (failure == ResponseFailure.DEADLINE_PASSED || !request.concernsDirector()) {
             return false;
         }
         // A Director that has only closed a connection or left the request unprocessed gets a second
@@ -506,17 +515,6 @@ final class ExportDelivery {
         var answer = request.answer();
         boolean erred = answer != null && answer.meaning() == DirectorAnswer.Meaning.ERROR;
         return content.broken() < BROKEN_MAX && trySplit(content, erred ? request : null);
-    }
-
-    /// Whether a part that ended with `cause` may be tried again: there is no cause, or the Director has failed
-    /// or is unavailable. A limit of the gateway or of the Director moves no part.
-    private static boolean concernsDirector(@Nullable RejectionCause cause) {
-        return cause == null
-                || cause.directorFailed()
-                || switch (cause) {
-                    case DIRECTOR_DRAINED, DIRECTOR_WITHOUT_HTTP2, NO_HEALTHY_DIRECTOR, NOT_READY -> true;
-                    default -> false;
-                };
     }
 
     List<HttpExchange> exchangesInFlight() {
@@ -543,7 +541,7 @@ final class ExportDelivery {
             return;
         }
         if (throttled.hasDue(now)) {
-            queue.afterEvent(task(() -> throttled.takeDue(now).forEach(this::offerAgain)));
+            queue.afterEvent(task(() -> throttled.takeDue(now).forEach(due -> offerAgain(due, false))));
         }
         for (var request : requests) {
             if (request.isInFlight()) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.exportsplit.BodyEncoding;
 import dev.usher.gateway.data.relay.exportsplit.ExportResponses;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
+import dev.usher.gateway.data.relay.http.exchange.FurtherOffers;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.OwnRequest;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
@@ -13,6 +14,7 @@ import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +60,10 @@ final class PartRequest extends OwnRequest {
     private final HttpExchange export;
     private final ExportHeaders headers;
     private final int bodyBytes;
+
+    /// The further offers of a light tenant's part, which pass from one attempt to the next; otherwise null.
+    private @Nullable FurtherOffers furtherOffers;
+
     private boolean started;
     private boolean connected;
     private @Nullable HttpHead responseHead;
@@ -73,6 +79,7 @@ final class PartRequest extends OwnRequest {
         this.headers = headers;
         this.content = content;
         this.owner = owner;
+        this.furtherOffers = export.furtherOffers == null ? null : export.furtherOffers.forPart();
         this.bodyBytes = content.body().readableBytes();
     }
 
@@ -80,6 +87,7 @@ final class PartRequest extends OwnRequest {
     PartRequest next(PartContent nextContent, int nextOffers) {
         var next = new PartRequest(export, headers, nextContent, owner);
         next.offers = nextOffers;
+        next.furtherOffers = exchange().furtherOffers;
         return next;
     }
 
@@ -115,9 +123,17 @@ final class PartRequest extends OwnRequest {
                 ? null
                 : head.isGrpc ? GRPC_GZIP : HTTP_GZIP;
         head.encoded = null;
+        exchange().furtherOffers = furtherOffers;
         started = true;
         startedNanos = export.eventNanos();
         start(sender, bytes);
+    }
+
+    /// Returns the pause after which a light tenant's refused part is offered again; null if it is not.
+    @Nullable
+    Duration takePause() {
+        var ofPart = exchange().furtherOffers;
+        return ofPart == null ? null : ofPart.takePause();
     }
 
     boolean isStarted() {
@@ -137,6 +153,18 @@ final class PartRequest extends OwnRequest {
     boolean wasSent() {
         var failure = exchange().summary().failure();
         return connected && (failure == null || !failure.isUnprocessed());
+    }
+
+    /// Whether the end of this request allows another attempt: it has no cause, or the Director has failed or is
+    /// unavailable. A limit of the gateway or of the Director moves no part.
+    boolean concernsDirector() {
+        var cause = exchange().summary().cause();
+        return cause == null
+                || cause.directorFailed()
+                || switch (cause) {
+                    case DIRECTOR_DRAINED, DIRECTOR_WITHOUT_HTTP2, NO_HEALTHY_DIRECTOR, NOT_READY -> true;
+                    default -> false;
+                };
     }
 
     /// Ends the request if it is in flight, and returns whether a Director may have received it.
@@ -170,14 +198,19 @@ final class PartRequest extends OwnRequest {
         sendOnce(content.body());
     }
 
-    /// Stores the complete answer, and returns why it counts as a failure of the Director, or null if it does
-    /// not. An ejection moves the Director's traces or resources, so only the kinds of answer count that also
-    /// move a part. A part that any Director may get is judged as `usual`, like any other request.
+    /// Stores the complete answer, plans a light tenant's further offer, and returns why the answer counts as a
+    /// failure of the Director, or null if it does not. An ejection moves the Director's traces or resources, so
+    /// only the kinds of answer count that also move a part. A part that any Director may get is judged as `usual`,
+    /// like any other request.
     @Override
     public @Nullable String failureOfDirector(@Nullable String usual) {
         answer = completeAnswer(exchange().summary());
         if (answer == null) {
             return "answered without a gRPC status";
+        }
+        var ofPart = exchange().furtherOffers;
+        if (ofPart != null && FurtherOffers.reportsNoRoom(answer.head(), answer.grpcStatus())) {
+            ofPart.plan(export, answer.waitMillis(export.epochMillis()));
         }
         if (owner == null) {
             return usual;

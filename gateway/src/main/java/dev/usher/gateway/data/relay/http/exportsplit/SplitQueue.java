@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.exportsplit;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.data.relay.exportsplit.MemoryAllowance;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,10 @@ public final class SplitQueue {
     /// Runs `task` after the current event, whose handlers do not expect an exchange to begin or end.
     void afterEvent(Runnable task) {
         eventLoop.execute(task);
+    }
+
+    void after(Duration pause, Runnable task) {
+        var _ = eventLoop.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Runs the first step of a split after the current event, without waiting for a turn, since most exports

@@ -39,7 +39,7 @@ final class ThrottledParts {
         boolean throttled = answer == null
                 ? part.summary().cause() == RejectionCause.OVERLOADED && !request.wasSent()
                 : answer.meaning() == DirectorAnswer.Meaning.THROTTLED;
-        if (!throttled || request.offers == OFFERS_MAX) {
+        if (!throttled || request.offers >= OFFERS_MAX) {
             return false;
         }
         long askedMillis = answer == null ? -1 : answer.waitMillis(part.epochMillis());

@@ -83,8 +83,7 @@ public record PathRewrite(
     }
 
     /// Whether a sender's argument has the name of one that the service sets. Backends that are built with Go
-    /// before
-    /// 1.17 also begin an argument after a semicolon.
+    /// before 1.17 also begin an argument after a semicolon.
     private boolean isReplaced(String argument) {
         for (var piece : argument.split(";", -1)) {
             if (query.replaces(HttpCharacters.decode(piece.split("=", 2)[0]))) {
