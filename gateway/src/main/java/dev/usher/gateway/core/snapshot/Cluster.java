@@ -199,7 +199,8 @@ public record Cluster(
         return null;
     }
 
-    /// Whether the cluster's tokens can belong to more than one tenant, which those of an issuer always can.
+    /// Whether the cluster's tokens can belong to more than one tenant, which those of an issuer always can. A
+    /// relay's token counts as a tenant by itself.
     public boolean mayHaveSeveralTenants() {
         return !issuers.isEmpty() || tokens.hasSeveralTenants();
     }

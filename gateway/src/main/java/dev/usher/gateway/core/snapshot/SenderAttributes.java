@@ -20,6 +20,15 @@ public record SenderAttributes(
         return certificateFields.isEmpty() && devices.isEmpty();
     }
 
+    /// Whether a sender may get a tenant from here. To spare a search, any Device with attributes counts.
+    public boolean mayNameTenants() {
+        return certificatesNameTenants() || !devices.isEmpty();
+    }
+
+    public boolean certificatesNameTenants() {
+        return certificateFields.containsKey(Token.TENANT);
+    }
+
     public Map<String, String> ofDevice(IpAddress source) {
         return devices.isEmpty() ? Map.of() : devices.getOrDefault(source, Map.of());
     }

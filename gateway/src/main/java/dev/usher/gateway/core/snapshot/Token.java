@@ -109,6 +109,12 @@ public record Token(
         return attributes.getOrDefault(TENANT, name.value());
     }
 
+    /// Returns the name under which the token's waiting requests count against a listener's places: its tenant, or
+    /// a name of its own if it is a relay's.
+    public String holder() {
+        return tenantSelection.isEnabled() ? "relay " + name.value() : tenant();
+    }
+
     /// Returns this token with `tenant` as its attribute `tenant`, for the part of an export that names that
     /// tenant.
     public Token withTenant(String tenant) {

@@ -37,7 +37,7 @@ public final class TokenDigestIndex {
         this.slots = new @Nullable Token[size];
         this.digests = new long[size * LONGS_PER_DIGEST];
         this.hasSeveralTenants = tokens.stream()
-                .anyMatch(token -> !token.tenant().equals(tokens.getFirst().tenant()));
+                .anyMatch(token -> !token.holder().equals(tokens.getFirst().holder()));
         tokens.forEach(this::put);
     }
 

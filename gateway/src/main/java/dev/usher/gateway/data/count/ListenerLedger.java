@@ -153,12 +153,13 @@ public final class ListenerLedger {
             IpAddress source, StageResult.Rejected<?> rejected, @Nullable String code) {
         addRejections(rejected.cause(), 1);
         if (code != null) {
-            tally.onFailed(
-                    Trouble.ofRejected(false, code, TrafficUnit.CONNECTIONS, rejected),
-                    source,
-                    rejected.token(),
-                    0,
-                    senders.onSeen(source));
+            var trouble = Trouble.ofRejected(false, code, TrafficUnit.CONNECTIONS, rejected);
+            var tenant = ListenerStepTally.tenantOf(rejected.routed());
+            boolean known = senders.onSeen(source) || (tenant != null && trouble.isRefusalByBulkhead());
+            tally.onFailed(trouble, source, rejected.token(), 0, known);
+            if (trouble.isRefusalByBulkhead()) {
+                tally.noteTenant(trouble, rejected.token(), tenant);
+            }
         }
     }
 

@@ -56,7 +56,7 @@ public final class ListenerStepTally {
         pair.served += count;
         pair.servedBytes += bytes;
         if (count > 0) {
-            pair.servedTenants.add(token);
+            pair.servedTenants.add(token, tenantOf(routed));
         }
         if (routed != null && routed.fallbackFrom() != null) {
             pair.fallbackSenders().add(source, count);
@@ -68,6 +68,11 @@ public final class ListenerStepTally {
         } else {
             many.batch.add(source, count, bytes);
         }
+    }
+
+    /// Returns the tenant that the sender on a route has from its certificate or Device, or null.
+    static @Nullable String tenantOf(@Nullable RoutedExchange routed) {
+        return routed == null ? null : routed.senderAttributes().get(Token.TENANT);
     }
 
     private void countServed(IpAddress source, long count, long bytes) {
@@ -86,9 +91,6 @@ public final class ListenerStepTally {
         (trouble.lost() ? pair.lost : pair.refused).add(1, bytes);
         var occurrences = of(trouble);
         occurrences.add(1, known || token != null ? 1 : 0, source);
-        if (trouble.isRefusalByBulkhead()) {
-            occurrences.tenants.add(token);
-        }
         // An Agent's address cannot be forged, and its incident needs it however little it sends.
         if (isWorthCounting(source, 1, bytes) || (known && trouble.unit() == TrafficUnit.REQUESTS)) {
             add(addresses.of(source), 1, bytes, trouble);
@@ -103,10 +105,10 @@ public final class ListenerStepTally {
         of(trouble).blame(director, quote);
     }
 
-    /// Records the tenant of `token` as one whose request has failed at a Director, for a trouble that was just
-    /// counted.
-    void noteTenant(Trouble trouble, @Nullable Token token) {
-        of(trouble).tenants.add(token);
+    /// Records the tenant of a request that has failed at a Director or was refused by the bulkhead, for a trouble
+    /// that was just counted.
+    void noteTenant(Trouble trouble, @Nullable Token token, @Nullable String tenantWithoutToken) {
+        of(trouble).tenants.add(token, tenantWithoutToken);
     }
 
     /// Counts a trouble that lost, or ended early, `count` units of traffic, without counting that traffic as

@@ -207,7 +207,9 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var director = hasLostStrays(request) ? null : request.director();
         if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());
-            tally.noteTenant(trouble, request.token());
+            tally.noteTenant(trouble, request.token(), tenantWithoutToken(request));
+        } else if (trouble.isRefusalByBulkhead()) {
+            tally.noteTenant(trouble, request.token(), tenantWithoutToken(request));
         }
     }
 
@@ -219,7 +221,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         if (admission == null || !request.announcesData() || request.outcome() == ExchangeOutcome.ABANDONED) {
             return false;
         }
-        return admission.token() != null
+        return admission.tenant() != null
                 || admission.routed().accessCluster().allowList() != null
                 || admission.routed().listener().tokenRequirement() == TokenRequirement.CLIENT_CERTIFICATE
                 || meters.counts.senders.failedUploaders.onFailed(request.source(), request.startedNanos());

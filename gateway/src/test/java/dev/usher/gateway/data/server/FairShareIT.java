@@ -4,6 +4,7 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.listener.IngestProtocol;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
@@ -231,6 +232,31 @@ class FairShareIT {
                 assertThat(finding.subject().sender()).isEqualTo("192.0.2.1");
                 assertThat(finding.text()).contains("a sender without a token").doesNotContain("192.0.2");
             });
+        }
+    }
+
+    @Test
+    void theDevicesOfATenantHaveOneShare() throws IOException {
+        try (var directors = new LimitedDirectors(time, 20, 20);
+                var gateway = directors
+                        .addTo(TestGatewayOptions.with().ticker(time))
+                        .trustedProxies("127.0.0.1")
+                        .start()) {
+            var shop = Map.of("tenant", "shop");
+            var devices = Map.of(IpAddress.v4(0xc000_0201), shop, IpAddress.v4(0xc000_0202), shop);
+            gateway.changeListener(listener -> listener.withDevices(Map.of(), devices));
+            gateway.awaitReauthorised();
+
+            try (var proxy = RawClient.connect(gateway.port())) {
+                for (int i = 0; i < 600; i++) {
+                    time.skip(Duration.ofMillis(6));
+                    post(proxy, "/events", "X-Forwarded-For: 192.0.2." + (i % 19 == 0 ? 3 : 1 + i % 2) + "\r\n", BODY);
+                }
+            }
+
+            assertThat(gateway.dataPlane().fairShareFindings())
+                    .singleElement()
+                    .matches(finding -> finding.text().contains("the tenant shop must wait"));
         }
     }
 

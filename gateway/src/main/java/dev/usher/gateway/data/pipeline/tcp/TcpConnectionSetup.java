@@ -39,6 +39,7 @@ import io.netty.handler.ssl.SniCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -377,15 +378,22 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
             } else if (!done && admitted.listener().limiter.hasHeldPlaces()) {
                 // After the handshake, the client would write its messages before it learns of the refusal.
                 switch (authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE)) {
-                    case StageResult.Passed(var authenticated) -> checkPlace(authenticated.routed(), null);
+                    case StageResult.Passed(var authenticated) -> checkPlaceEarly(authenticated.routed());
                     case StageResult.Rejected<AuthenticatedExchange> rejected -> {
                         // The token is still to come, so the holder is known only if the cluster has one tenant.
                         var routed = rejected.routed();
                         if (routed != null && !routed.accessCluster().mayHaveSeveralTenants()) {
-                            checkPlace(routed, null);
+                            checkPlaceEarly(routed.withSenderAttributes(Map.of()));
                         }
                     }
                 }
+            }
+        }
+
+        /// Checks the place before the handshake, unless the certificate that is still to come names the tenant.
+        private void checkPlaceEarly(RoutedExchange routed) {
+            if (!routed.listener().senderAttributes().certificatesNameTenants()) {
+                checkPlace(routed, null);
             }
         }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -106,6 +108,39 @@ class BulkheadIT {
             assertThat(finding.words().cause())
                     .contains("the cluster a", "too many places of agents")
                     .endsWith("only for the tenant acme");
+        }
+    }
+
+    @Test
+    void aHungTenantOfDevicesLeavesPlacesToTheOthers() throws IOException {
+        try (var gateway = options(ALONE, "", LIMIT).start();
+                Closeable _ = this::closeClients) {
+            var devices = Map.of(
+                    IpAddress.v4(0x7f00_0001), Map.of("tenant", "acme"),
+                    IpAddress.v4(0x7f00_0002), Map.of("tenant", "globex"));
+            gateway.changeListener(listener -> listener.withDevices(Map.of(), devices));
+            gateway.awaitReauthorised();
+            hold(gateway, post("/a", ""), NINE_TENTHS);
+
+            assertRefused(gateway, post("/quick", ""));
+            try (var other = RawClient.connectFrom("127.0.0.2", gateway.port())) {
+                assertThat(other.send(post("/quick", "")).reply().status()).isEqualTo(200);
+            }
+
+            gateway.logEntry(1);
+            assertThat(findingOfRefusals(gateway).words().cause()).endsWith("only for the tenant acme");
+        }
+    }
+
+    @Test
+    void aHungRelayLeavesPlacesToItsOwnTenant() throws IOException {
+        var tokens = tokens("acme", "acme").replace("name: t0,", "name: t0, tenant_from: team, tenants: [shop],");
+        try (var gateway = options(ALONE, tokens, LIMIT).start();
+                Closeable _ = this::closeClients) {
+            hold(gateway, post("/a", "key-0"), NINE_TENTHS);
+
+            assertRefused(gateway, post("/quick", "key-0"));
+            assertThat(status(gateway, post("/quick", "key-1"))).isEqualTo(200);
         }
     }
 
