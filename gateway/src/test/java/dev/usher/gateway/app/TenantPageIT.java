@@ -100,8 +100,8 @@ class TenantPageIT {
                             .body())
                     .contains("messages wait in the spool");
             var inPool = """
-                    {"name": "fw", "type": "firewall", "address": "127.0.0.1", "cluster": "%s"}""";
-            assertThat(api.post("/api/v1/devices", inPool.formatted("collectors"))
+                    {"name": "fw", "type": "firewall", "address": "127.0.0.1", "cluster": "collectors"}""";
+            assertThat(api.post("/api/v1/devices", inPool)
                             .body())
                     .contains("X-Scope-OrgID needs the attribute tenant");
             assertThat(received).isEmpty();

@@ -98,7 +98,10 @@ public final class EventLoopTokenTraffic {
         var token = exchange.token();
         if (token != null) {
             tenantOf(exchange, token, counts.get(token), nowNanos).addRequest(fate);
-        } else if (exchange.tenant() instanceof String tenant) {
+            return;
+        }
+        var tenant = exchange.tenant();
+        if (tenant != null) {
             tenants.countsOf(exchange.routed().cluster().name(), tenant, nowNanos)
                     .addRequest(fate);
         }

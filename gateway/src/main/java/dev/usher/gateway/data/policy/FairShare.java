@@ -152,8 +152,12 @@ public final class FairShare {
         @Nullable
         Long heldNanos;
 
+        boolean wasLatelyHeld(long nowNanos) {
+            return heldNanos != null && nowNanos - heldNanos < REPORT_NANOS;
+        }
+
         boolean isStillRefused(long nowNanos) {
-            double holdNanos = Math.min(HOLD_NANOS_MAX, HOLD_PART * (lastRefusedNanos - firstRefusedNanos));
+            double holdNanos = Math.min((double) HOLD_NANOS_MAX, HOLD_PART * (double) (lastRefusedNanos - firstRefusedNanos));
             return refusals >= REFUSALS_MIN && nowNanos - lastRefusedNanos < holdNanos;
         }
     }
@@ -325,7 +329,7 @@ public final class FairShare {
     /// Returns the tenants that were held back in the last seconds, the heaviest first.
     public synchronized List<Tenant> held(long nowNanos) {
         return flows.entrySet().stream()
-                .filter(each -> each.getValue().heldNanos instanceof Long held && nowNanos - held < REPORT_NANOS)
+                .filter(each -> each.getValue().wasLatelyHeld(nowNanos))
                 .sorted(Map.Entry.comparingByValue(LIGHTEST_FIRST.reversed()))
                 .map(each -> each.getKey().tenant)
                 .distinct()

@@ -142,7 +142,7 @@ class FairShareSim {
     /// Draws Directors, gateways, senders that mostly fit into the capacity, and one fault, and runs them.
     private static SimulatedFlood drawAndRun(long seed, boolean enabled) {
         var random = new Random(seed);
-        var limit = Limit.values()[random.nextInt(Limit.values().length)];
+        var limit = List.of(Limit.values()).get(random.nextInt(Limit.values().length));
         var flood = new SimulatedFlood(random.nextLong(), limit, random.nextInt(1, 3), random.nextInt(1, 5));
         flood.enabled = enabled;
         double[] weights = random.doubles(random.nextInt(1, 9))

@@ -114,7 +114,7 @@ class FairShareIT {
                         : options(directors, true).eventLoops(loops).start()) {
             var gateways = second == null ? List.of(first) : List.of(first, second);
             // The test waits for each answer, so the Directors let the time of a pause pass.
-            directors.onRefusal(request -> time.skip(Duration.ofMillis(isQuiet(request.getHeader(TOKEN)) ? 50 : 0)));
+            directors.onRefusal(request -> time.skip(Duration.ofMillis(isQuiet(String.valueOf(request.getHeader(TOKEN))) ? 50 : 0)));
             try (var agents = new Agents(gateways, loops, grpc)) {
                 agents.otlp = true;
                 var early = agents.send(2, 160, 6);
@@ -124,7 +124,7 @@ class FairShareIT {
                 assertThat(counts.of("quiet", TAKEN)).isEqualTo(6 * seconds);
                 assertThat(counts.of("shop", HELD)).isPositive();
                 assertThat(counts.of("quiet", TAKEN) + counts.of("shop", TAKEN)).isGreaterThan(36 * seconds);
-                int relayed = (2 + seconds) * 166 - early.of("shop", HELD) - counts.of("shop", HELD);
+                long relayed = (2L + seconds) * 166 - early.of("shop", HELD) - counts.of("shop", HELD);
                 long further = directors.received() - relayed;
                 assertThat(further).isPositive();
                 await("the further offers are counted", () -> retries(gateways) == further);

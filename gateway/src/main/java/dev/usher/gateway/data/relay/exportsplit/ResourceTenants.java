@@ -124,6 +124,6 @@ public final class ResourceTenants extends ResourceVisitor implements PartRouter
         }
         indexes.put(named, tenants.size());
         tenants.add(named);
-        return tenants.size() - 1;
+        return tenants.size() - 1L;
     }
 }

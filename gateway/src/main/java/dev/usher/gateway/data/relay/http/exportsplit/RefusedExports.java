@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers what Directors have accepted of the exports that their senders must repeat. The oldest exports are
@@ -22,7 +23,7 @@ public final class RefusedExports {
     private static final int SET_BYTES = 128;
 
     private final Map<Object, Entry> entries = new LinkedHashMap<>();
-    private volatile long bytes;
+    private final AtomicLong bytes = new AtomicLong();
 
     /// What Directors have accepted of one export. Nobody may change the map or its sets.
     ///
@@ -33,7 +34,7 @@ public final class RefusedExports {
     private record Entry(Accepted accepted, long nanos, long bytes) {}
 
     boolean isEmpty() {
-        return bytes == 0;
+        return bytes.get() == 0;
     }
 
     synchronized void put(Object key, Accepted accepted, long nowNanos) {
@@ -43,7 +44,7 @@ public final class RefusedExports {
         }
         var _ = take(key, nowNanos);
         entries.put(key, new Entry(accepted, nowNanos, size));
-        bytes = bytes + size;
+        bytes.addAndGet(size);
         forgetOldest(nowNanos);
     }
 
@@ -55,18 +56,18 @@ public final class RefusedExports {
         if (entry == null) {
             return null;
         }
-        bytes = bytes - entry.bytes;
+        bytes.addAndGet(-entry.bytes);
         return entry.accepted;
     }
 
     private void forgetOldest(long nowNanos) {
         for (var all = entries.values().iterator(); all.hasNext(); ) {
             var oldest = all.next();
-            if (bytes <= BYTES_MAX && nowNanos - oldest.nanos < KEPT_NANOS) {
+            if (bytes.get() <= BYTES_MAX && nowNanos - oldest.nanos < KEPT_NANOS) {
                 return;
             }
             all.remove();
-            bytes = bytes - oldest.bytes;
+            bytes.addAndGet(-oldest.bytes);
         }
     }
 }

@@ -73,7 +73,7 @@ class TenantSplitIT {
         try (var gateway = start(balancing)) {
             for (int seed = 0; seed < 9; seed++) {
                 var random = new Random(seed + 100L * balancing.length());
-                var signal = OtlpSignal.values()[seed % 3];
+                var signal = List.of(OtlpSignal.values()).get(seed % 3);
                 var format = random.nextBoolean() ? GRPC : PROTOBUF;
                 boolean hasOwn = random.nextBoolean();
                 var expected = new ArrayList<Map.Entry<String, Message>>();
