@@ -39,7 +39,7 @@ public final class OtlpLogReceiver implements AutoCloseable {
 
     private final HttpServer server;
 
-    /// @param tenant the header `X-Scope-OrgID` of the record's request, or `none`
+    /// @param tenant the header `X-Scope-OrgID` of the record's request, or else its query, or `none`
     record Stored(Map<String, String> resource, String text, long nanos, String tenant) {}
 
     public OtlpLogReceiver() throws IOException {
@@ -48,9 +48,10 @@ public final class OtlpLogReceiver implements AutoCloseable {
             lastHead = exchange.getRequestURI() + " " + exchange.getRequestHeaders();
             connections.add(exchange.getRemoteAddress());
             var body = exchange.getRequestBody();
+            var query = Objects.toString(exchange.getRequestURI().getRawQuery(), "none");
             var records = read(
                     exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body,
-                    Objects.toString(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"), "none"));
+                    Objects.toString(exchange.getRequestHeaders().getFirst("X-Scope-OrgID"), query));
             int code = status.applyAsInt(records.stream().map(Stored::text).toList());
             if (asksToLogIn) {
                 exchange.getResponseHeaders().add("content-type", "text/html; charset=utf-8");

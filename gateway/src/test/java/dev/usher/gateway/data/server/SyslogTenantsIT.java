@@ -207,6 +207,34 @@ class SyslogTenantsIT {
         }
     }
 
+    @Test
+    void eachMessageArrivesWithTheQueryArgumentOfItsCertificate() throws IOException {
+        var authority = new TestCertificates();
+        var own = authority.issue(folder, "gateway", "localhost");
+        var ca = Files.writeString(folder.resolve("ca"), authority.caPem());
+        try (var gateway = TestGatewayOptions.with()
+                .listener(TCP + ", director_protocol: otlp_http, spool: {}, target: {cluster: eu-west, service: http},"
+                        + " tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s,"
+                                .formatted(own.certificate(), own.key(), ca)
+                        + " client_attributes: {tenant: OU}}")
+                .clusters("""
+                        [{name: eu-west, type: pool, services: {http: {query: ['extra_fields=team={tenant}']}},
+                          directors: [{name: a, address: 127.0.0.1, services: {http: %d}}]}]""".formatted(store.port()))
+                .dataDir(folder)
+                .start()) {
+            for (var unit : List.of("net", "pay")) {
+                var context = authority.serverContext(authority.issue(folder, "fw,OU=" + unit));
+                try (var device = context.getSocketFactory().createSocket("127.0.0.1", gateway.port())) {
+                    Sockets.write(device, "of-" + unit + "\n");
+                    ConnectionFaults.await("it is stored", () -> store.texts().contains("of-" + unit));
+                }
+            }
+
+            assertThat(store.tenantsAndTexts())
+                    .containsExactly("extra_fields=team%3Dnet of-net", "extra_fields=team%3Dpay of-pay");
+        }
+    }
+
     /// Makes a cluster take its tenants from attributes, which a file without a store does not allow for Devices.
     private static ConfigurationSnapshot withTenantsAt(ClusterName name, ConfigurationSnapshot snapshot) {
         var clusters = new HashMap<>(snapshot.clusters());
