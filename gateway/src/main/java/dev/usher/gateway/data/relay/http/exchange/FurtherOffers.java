@@ -55,45 +55,18 @@ public final class FurtherOffers implements BodySink {
         return planned;
     }
 
-    /// Returns true if `response` is to be discarded because a further offer follows. The balancer, the breaker and
-    /// the fallback then learn of the refusal. A split export has no slot, and its parts keep no copy of their
-    /// bodies. Whoever sends the parts offers each again by itself, because the others can have arrived.
-    boolean tryDiscard(HttpExchange exchange, HttpHead response) {
-        if (exchange.slot() == null || !exchange.request.isWhole()) {
-            return false;
+    /// Plans a further offer if the head of `response` says that the Director has no room, and returns whether one
+    /// is planned. See [#plan] for the times.
+    boolean tryPlan(HttpHead request, HttpHead response, Duration timeout, long passedNanos, long epochMillis) {
+        var grpcStatus = request.isGrpc ? GrpcFields.status(response) : null;
+        if (reportsNoRoom(response, grpcStatus)) {
+            int field = response.indexOf("retry-after", 0);
+            long askedMillis = Math.max(
+                    field < 0 ? -1 : RetryAfter.millis(response.value(field), epochMillis),
+                    grpcStatus == null ? -1 : GrpcFields.waitMillis(response.text(0, response.length)));
+            plan(request, timeout, passedNanos, askedMillis);
         }
-        var grpcStatus = exchange.requestHead().isGrpc ? GrpcFields.status(response) : null;
-        if (!reportsNoRoom(response, grpcStatus)) {
-            return false;
-        }
-        int field = response.indexOf("retry-after", 0);
-        plan(
-                exchange,
-                Math.max(
-                        field < 0 ? -1 : RetryAfter.millis(response.value(field), exchange.epochMillis()),
-                        grpcStatus == null ? -1 : GrpcFields.waitMillis(response.text(0, response.length))));
-        if (!isPlanned()) {
-            return false;
-        }
-        exchange.summary().setRefusal(response);
-        exchange.recordAnswer();
-        if (exchange.outcome != null) {
-            exchange.outcome.onAnswered();
-        }
-        exchange.summary().clearRefusal();
-        return true;
-    }
-
-    /// If a refusal was being discarded, releases its Director, schedules the next offer and returns true.
-    boolean tryOfferAgain(HttpExchange exchange, boolean reusable) {
-        var planned = takePause();
-        if (planned == null) {
-            return false;
-        }
-        exchange.releaseRefusingDirector(reusable);
-        exchange.triedDirectors().clearIndexes();
-        exchange.stages().dispatcher().connectUpstreamAfter(planned, exchange);
-        return true;
+        return isPlanned();
     }
 
     /// Whether a response says that the Director has no room, which a limit of a gateway behind this one does not.
@@ -105,19 +78,18 @@ public final class FurtherOffers implements BodySink {
     /// Plans a further offer after a refusal, if one is left that can obey the Director's time to wait and still
     /// start in time.
     ///
-    /// @param exchange the sender's exchange, whose deadline also applies to its parts
+    /// @param request the sender's request, whose deadline also applies to its parts
+    /// @param timeout the listener's timeout for a response
+    /// @param passedNanos the time since the sender's request began
     /// @param askedMillis the Director's time to wait; negative if it names none
-    public void plan(HttpExchange exchange, long askedMillis) {
-        var request = exchange.requestHead();
+    public void plan(HttpHead request, Duration timeout, long passedNanos, long askedMillis) {
         var planned = pauses.apply(count);
         if (planned == null) {
             return;
         }
         var next = Duration.ofMillis(Math.max(askedMillis, planned.toMillis()));
         // A tenth of the sender's deadline is left for the answer.
-        long deadlineNanos = Math.min(
-                GrpcFields.timeoutNanos(request), exchange.responseTimeout().toNanos());
-        long passedNanos = exchange.eventNanos() - exchange.summary().startedNanos();
+        long deadlineNanos = Math.min(GrpcFields.timeoutNanos(request), timeout.toNanos());
         if (next.compareTo(Duration.ofNanos(Math.min(LATEST_NANOS, deadlineNanos / 10 * 9) - passedNanos)) <= 0) {
             pause = next;
             count++;

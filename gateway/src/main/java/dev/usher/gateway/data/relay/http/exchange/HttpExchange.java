@@ -8,15 +8,12 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.exchange.WholeExportCounts;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.PeerComparison;
-import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
-import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.ProxyStatusField;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +51,7 @@ public final class HttpExchange extends RelayedExchange {
     private int bodyBytesHere;
     private @Nullable SlowClientDetector slowClient;
 
-    @Nullable
-    OutcomeReporter outcome;
+    private @Nullable OutcomeReporter outcome;
 
     /// Null unless the request is a trial of a service that has failed.
     private @Nullable TrialAnswer trialAnswer;
@@ -87,17 +83,8 @@ public final class HttpExchange extends RelayedExchange {
         return false;
     }
 
-    public ForwardingHeaders forwardingHeaders() {
-        return context.forwardingHeaders();
-    }
-
     public TriedDirectors triedDirectors() {
         return triedDirectors;
-    }
-
-    /// Returns the sink to which the client's stream writes the request's body.
-    public BodySink requestBody() {
-        return request;
     }
 
     /// Authorises the request and requests a connection to a Director. The body may follow at once.
@@ -158,16 +145,6 @@ public final class HttpExchange extends RelayedExchange {
         }
         client.onAuthorised();
         stages().dispatcher().connectUpstream(this);
-    }
-
-    /// Returns the stream to the Director if nothing else holds or observes the rest of the request's body;
-    /// otherwise null.
-    public @Nullable DirectorStream onlyReaderOfBody() {
-        return request.needsBytes() ? null : director;
-    }
-
-    public void observeBody(BodyObserver observer) {
-        request.observe(observer);
     }
 
     /// Starts a request that the gateway sends by itself, such as a copy or a part of an export. Unlike
@@ -244,10 +221,6 @@ public final class HttpExchange extends RelayedExchange {
         return !isAmbiguousAt(other) && other.routed().mayTake(request.head());
     }
 
-    public Duration responseTimeout() {
-        return context.settings().timeouts().response();
-    }
-
     public boolean waitsForConnection() {
         return state == State.CONNECTING || state == State.AUTHORISING;
     }
@@ -262,7 +235,7 @@ public final class HttpExchange extends RelayedExchange {
     /// @param lengthKnown whether the head says how long the body is, or that there is none
     /// @param responseBytesHere how many bytes of the body were received with it
     public void onResponseHead(HttpHead response, boolean lengthKnown, int responseBytesHere) {
-        if (furtherOffers != null && furtherOffers.tryDiscard(this, response)) {
+        if (tryDiscard(response)) {
             return;
         }
         state = State.RESPONDING;
@@ -287,6 +260,36 @@ public final class HttpExchange extends RelayedExchange {
         request.releaseCopy();
         var forClient = trialAnswer == null ? response : trialAnswer.headFor(response);
         client.writeResponseHead(forClient, lengthKnown, responseBytesHere);
+    }
+
+    /// Returns true if `response` is to be discarded because a further offer follows. The balancer, the breaker and
+    /// the fallback then learn of the refusal. A split export has no slot, and its parts keep no copy of their
+    /// bodies. Whoever sends the parts offers each again by itself, because the others can have arrived.
+    private boolean tryDiscard(HttpHead response) {
+        if (furtherOffers == null
+                || slot == null
+                || !request.isWhole()
+                || !furtherOffers.tryPlan(request.head(), response, responseTimeout(), passedNanos(), epochMillis())) {
+            return false;
+        }
+        summary.setRefusal(response);
+        recordAnswer();
+        if (outcome != null) {
+            outcome.onAnswered();
+        }
+        summary.clearRefusal();
+        return true;
+    }
+
+    /// If a refusal was being discarded, releases its Director, schedules the next offer and returns true.
+    private boolean tryOfferAgain(boolean reusable) {
+        var pause = furtherOffers == null ? null : furtherOffers.takePause();
+        if (pause != null) {
+            releaseRefusingDirector(reusable);
+            triedDirectors.clearIndexes();
+            stages().dispatcher().connectUpstreamAfter(pause, this);
+        }
+        return pause != null;
     }
 
     private void onResponseStart(int status) {
@@ -316,23 +319,10 @@ public final class HttpExchange extends RelayedExchange {
         bindingKey = key;
     }
 
-    /// Returns the text of a Director's answer as one short line that is safe to show, with the credentials of
-    /// the request and the service masked.
-    public String clean(String words) {
-        return AnswerWords.clean(
-                words,
-                AccessTokenExtractor.allTokens(request.head(), context.tokenHeader()),
-                authenticated().routed().headers());
-    }
-
-    private boolean tryQuote() {
-        return slot != null && slot.director().tryQuote(eventNanos());
-    }
-
     /// Reports the Director's complete answer to the balancer and the circuit breaker, as a success or a
     /// failure. A busy Director has neither failed nor succeeded. A failure that comes as a gRPC status counts
     /// as neither too, because a Collector's memory limiter answers that way.
-    void recordAnswer() {
+    private void recordAnswer() {
         var answer = summary.outcome();
         var head = request.head();
         if (slot != null) {
@@ -369,7 +359,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     public void onResponseEnd() {
-        if (furtherOffers != null && furtherOffers.tryOfferAgain(this, true)) {
+        if (tryOfferAgain(true)) {
             return;
         }
         summary.completed = true;
@@ -387,11 +377,6 @@ public final class HttpExchange extends RelayedExchange {
         finish(false, request.complete());
         client.flush();
         client.onExchangeEnd();
-    }
-
-    /// Whether the request might break a connection that it shares with others.
-    public boolean isUnusual() {
-        return context.loop().unusualRequests.isUnusual(request.head(), summary.source);
     }
 
     /// Hands both sides over to the WebSocket that the Director has agreed to.
@@ -414,7 +399,7 @@ public final class HttpExchange extends RelayedExchange {
 
     @Override
     protected void onDirectorLost(RejectionCause cause, ResponseFailure kind) {
-        if (furtherOffers != null && furtherOffers.tryOfferAgain(this, false)) {
+        if (tryOfferAgain(false)) {
             return;
         }
         boolean mayRepeat = triedDirectors.recordFailure(kind) && state != State.RESPONDING && request.mayRepeat(kind);

@@ -6,11 +6,14 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.EchoMethods;
 import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
+import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -510,6 +513,52 @@ public abstract class RelayedExchange {
             releasePlace.run();
             releasePlace = null;
         }
+    }
+
+    public ForwardingHeaders forwardingHeaders() {
+        return context.forwardingHeaders();
+    }
+
+    /// Returns the sink to which the client's stream writes the request's body.
+    public BodySink requestBody() {
+        return request;
+    }
+
+    public void observeBody(BodyObserver observer) {
+        request.observe(observer);
+    }
+
+    /// Returns the stream to the Director if nothing else holds or observes the rest of the request's body;
+    /// otherwise null.
+    public @Nullable DirectorStream onlyReaderOfBody() {
+        return request.needsBytes() ? null : director;
+    }
+
+    public Duration responseTimeout() {
+        return context.settings().timeouts().response();
+    }
+
+    /// Returns the text of a Director's answer as one short line that is safe to show, with the credentials of
+    /// the request and the service masked.
+    public String clean(String words) {
+        return AnswerWords.clean(
+                words,
+                AccessTokenExtractor.allTokens(request.head(), context.tokenHeader()),
+                authenticated().routed().headers());
+    }
+
+    boolean tryQuote() {
+        return slot != null && slot.director().tryQuote(eventNanos());
+    }
+
+    /// Whether the request might break a connection that it shares with others.
+    public boolean isUnusual() {
+        return context.loop().unusualRequests.isUnusual(request.head(), summary.source);
+    }
+
+    /// Returns the time since the request began.
+    public long passedNanos() {
+        return eventNanos() - summary.startedNanos();
     }
 
     /// Releases a Director whose refusal the client does not get. The attempt counts as a possible duplicate,

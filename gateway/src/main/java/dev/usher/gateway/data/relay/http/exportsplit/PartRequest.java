@@ -210,7 +210,8 @@ final class PartRequest extends OwnRequest {
         }
         var ofPart = exchange().furtherOffers;
         if (ofPart != null && FurtherOffers.reportsNoRoom(answer.head(), answer.grpcStatus())) {
-            ofPart.plan(export, answer.waitMillis(export.epochMillis()));
+            long askedMillis = answer.waitMillis(export.epochMillis());
+            ofPart.plan(export.requestHead(), export.responseTimeout(), export.passedNanos(), askedMillis);
         }
         if (owner == null) {
             return usual;
