@@ -27,6 +27,7 @@ class TeamsPageIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
     private static final List<String> PORTS = List.of("3100", "6514", "8428", "8443", "8480");
 
+    /// The temporary folder is private, so that commands find the local socket of no other gateway.
     private static final String PROGRAMS = """
             export PATH=%s:/opt/usher-tests/opentelemetry/bin:/opt/usher-tests/victoria-metrics/usr/bin:$PATH
             rsyslogd() {
@@ -34,6 +35,7 @@ class TeamsPageIT {
               local libraries=$(echo $usr/lib/*-linux-gnu)
               LD_LIBRARY_PATH=$libraries exec $usr/sbin/rsyslogd -M $libraries/rsyslog "$@"
             }
+            export _JAVA_OPTIONS=-Djava.io.tmpdir=$HOME
             unset JAVA_HOME
             """;
 
