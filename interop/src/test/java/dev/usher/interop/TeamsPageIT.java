@@ -71,7 +71,9 @@ class TeamsPageIT {
 
             follow(shell, page.substring(0, stop));
 
-            assertThat(shell.run(withFreePorts(FALSE_CLAIMS))).contains("code: 401").doesNotContain("status 2");
+            assertThat(shell.run(withFreePorts(FALSE_CLAIMS)))
+                    .contains("code: 401")
+                    .doesNotContain("status 2");
             var series = withFreePorts("""
                     curl -fsS http://127.0.0.1:8428/internal/force_flush
                     curl -fsS http://127.0.0.1:8428/api/v1/export -d 'match[]=greetings' |
@@ -109,8 +111,9 @@ class TeamsPageIT {
                     shell.run(commands);
                 }
                 case "text" -> awaitOutput(shell, commands, text);
-                default -> Files.writeString(
-                        Path.of(shell.variable("PWD"), text.substring("# ".length(), text.indexOf('\n'))), text);
+                default ->
+                    Files.writeString(
+                            Path.of(shell.variable("PWD"), text.substring("# ".length(), text.indexOf('\n'))), text);
             }
         }
     }
@@ -118,11 +121,15 @@ class TeamsPageIT {
     /// Repeats a query until it prints as many lines as `expected` has, and then compares them.
     private static void awaitOutput(GuideShell shell, String query, String expected) throws IOException {
         try {
-            Eventually.holds(query, LIMIT, () -> linesOf(shell, query) >= expected.lines().count());
+            Eventually.holds(
+                    query,
+                    LIMIT,
+                    () -> linesOf(shell, query) >= expected.lines().count());
         } catch (AssertionError e) {
             throw new AssertionError("printed:\n" + shell.run(query) + shell.logs(), e);
         }
-        assertThat(shell.run(query).strip()).matches(Pattern.quote(expected.strip()).replace("…", "\\E.*\\Q"));
+        assertThat(shell.run(query).strip())
+                .matches(Pattern.quote(expected.strip()).replace("…", "\\E.*\\Q"));
     }
 
     private static long linesOf(GuideShell shell, String query) {

@@ -101,9 +101,7 @@ class TenantPageIT {
                     .contains("messages wait in the spool");
             var inPool = """
                     {"name": "fw", "type": "firewall", "address": "127.0.0.1", "cluster": "collectors"}""";
-            assertThat(api.post("/api/v1/devices", inPool)
-                            .body())
-                    .contains("X-Scope-OrgID needs the attribute tenant");
+            assertThat(api.post("/api/v1/devices", inPool).body()).contains("X-Scope-OrgID needs the attribute tenant");
             assertThat(received).isEmpty();
 
             apply(example(page, "# devices.yaml").replace("10.1.0.7", "127.0.0.1"));

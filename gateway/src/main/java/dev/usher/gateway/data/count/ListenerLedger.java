@@ -32,8 +32,9 @@ public final class ListenerLedger {
     /// The totals since this process started. Counts of messages change only under this object's monitor.
     final Totals totals = new Totals();
 
-    /// The counts of messages that this process has never received, which are therefore no part of its balance: what
-    /// a replaced process had counted since its last scrape, and what Devices may write to a closed connection.
+    /// The counts of messages that this process has never received, which are therefore no part of its balance:
+    /// what a replaced process had counted since its last scrape, and what Devices may write to a closed
+    /// connection.
     private final Totals outsideBalance = new Totals();
 
     private final ConcurrentHashMap<RejectionCause, LongAdder> rejections = new ConcurrentHashMap<>();

@@ -22,7 +22,8 @@ public record Holder(ClusterName cluster, @Nullable String tenant) {
     /// Whether the listener of an exchange can have another holder than that of the exchange.
     static boolean hasNeighbours(RoutedExchange routed, @Nullable Token token) {
         var listener = routed.listener();
-        return ((token != null || routed.tokenWaived()) && routed.accessCluster().mayHaveSeveralTenants())
+        return ((token != null || routed.tokenWaived())
+                        && routed.accessCluster().mayHaveSeveralTenants())
                 || (token == null && listener.senderAttributes().mayNameTenants())
                 || listener.hasSeveralClusters();
     }

@@ -157,7 +157,8 @@ public final class FairShare {
         }
 
         boolean isStillRefused(long nowNanos) {
-            double holdNanos = Math.min((double) HOLD_NANOS_MAX, HOLD_PART * (double) (lastRefusedNanos - firstRefusedNanos));
+            double holdNanos =
+                    Math.min((double) HOLD_NANOS_MAX, HOLD_PART * (double) (lastRefusedNanos - firstRefusedNanos));
             return refusals >= REFUSALS_MIN && nowNanos - lastRefusedNanos < holdNanos;
         }
     }

@@ -114,7 +114,8 @@ class FairShareIT {
                         : options(directors, true).eventLoops(loops).start()) {
             var gateways = second == null ? List.of(first) : List.of(first, second);
             // The test waits for each answer, so the Directors let the time of a pause pass.
-            directors.onRefusal(request -> time.skip(Duration.ofMillis(isQuiet(String.valueOf(request.getHeader(TOKEN))) ? 50 : 0)));
+            directors.onRefusal(request ->
+                    time.skip(Duration.ofMillis(isQuiet(String.valueOf(request.getHeader(TOKEN))) ? 50 : 0)));
             try (var agents = new Agents(gateways, loops, grpc)) {
                 agents.otlp = true;
                 var early = agents.send(2, 160, 6);

@@ -390,7 +390,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
             }
         }
 
-        /// Checks the place before the handshake, unless the certificate that is still to come names the tenant.
+        /// Checks the place before the handshake, unless the certificate that is still to come names the
+        /// tenant.
         private void checkPlaceEarly(RoutedExchange routed) {
             if (!routed.listener().senderAttributes().certificatesNameTenants()) {
                 checkPlace(routed, null);

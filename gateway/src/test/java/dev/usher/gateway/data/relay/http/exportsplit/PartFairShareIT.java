@@ -73,7 +73,10 @@ class PartFairShareIT {
                         .isEqualTo(503);
             }
 
-            assertThat(director.taken).map(part -> part.headers().get(TENANT)).hasSize(4).containsOnly("quiet");
+            assertThat(director.taken)
+                    .map(part -> part.headers().get(TENANT))
+                    .hasSize(4)
+                    .containsOnly("quiet");
             assertThat(sum(gateway, "usher_refused", "over_fair_share")).isPositive();
             assertThat(gateway.dataPlane().fairShareFindings())
                     .singleElement()
