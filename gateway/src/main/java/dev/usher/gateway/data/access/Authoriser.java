@@ -411,7 +411,13 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     /// example from its token's attributes. It is asked before an authorised request goes to a second service,
     /// such as a fallback or a copy.
     public static boolean canSetHeaders(AuthenticatedExchange exchange, RoutableRequest request) {
-        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange), request) instanceof Passed;
+        return checkHeaders(exchange, request) instanceof Passed;
+    }
+
+    /// Passes `exchange` if [#canSetHeaders] holds, and otherwise says why it does not.
+    public static StageResult<AuthenticatedExchange> checkHeaders(
+            AuthenticatedExchange exchange, RoutableRequest request) {
+        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange), request);
     }
 
     /// Returns why an exchange in flight must end even without a new snapshot, such as an expired token or

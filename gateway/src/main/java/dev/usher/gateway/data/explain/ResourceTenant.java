@@ -5,7 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.snapshot.Token;
-import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import dev.usher.gateway.data.access.Authoriser;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +30,7 @@ record ResourceTenant(Map<String, String> resource) {
         }
         var named = namedFor(token);
         var acting = named != null && token.tenantSelection().allows(named) ? token.withTenant(named) : token;
-        return TokenAuthenticationStage.checkHeaders(
-                new StageResult.Passed<>(new AuthenticatedExchange(export.routed(), acting)), request);
+        return Authoriser.checkHeaders(new AuthenticatedExchange(export.routed(), acting), request);
     }
 
     /// Returns the words that follow the name of `token` and tell the tenant; empty if there is nothing to tell.
