@@ -3534,7 +3534,12 @@ components:
               required: [line, device]
               properties:
                 line: {type: integer}
-                device: {type: object, additionalProperties: {type: [string, object]}, description: Without the keys of empty cells}
+                device:
+                  type: object
+                  description: Without the keys of empty cells
+                  properties:
+                    attributes: {type: object, additionalProperties: {type: string}, description: From the columns tenant and attribute.NAME}
+                  additionalProperties: {type: string}
         ignored_columns: {type: array, items: {type: string}}
         notes: {type: array, items: {type: string}, description: "Which columns gave the Devices, and which titles were left out"}
         warnings: {type: array, items: {type: string}, description: The rows and addresses that were left out}
