@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// A filter that selects the exchanges to explain. A component that is null matches every exchange.
 ///
 /// @param live whether exchanges in flight are included
-/// @param refused whether exchanges that have ended with a rejection cause are included
-/// @param served whether exchanges that have ended without such a cause are included
+/// @param refused whether exchanges that have ended with a rejection cause, or were not accepted in full, are
+///     included
+/// @param served whether the other exchanges that have ended are included
 public record ExplainQuery(
         boolean live,
         boolean refused,

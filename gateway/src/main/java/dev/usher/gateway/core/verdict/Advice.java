@@ -17,7 +17,7 @@ record Advice(List<ListenerSettings> listeners, boolean directorsOut) {
     enum Remedy {
         BRING_BACK("Bring a Director back; usher get directors says why each is out."),
         SPOOL("Remove spool: off from the listener."),
-        SPOOL_ROOM("Check the spool's limits with usher spool status."),
+        SPOOL_ROOM("Check the spool's limits with usher spool status FILE."),
         RESEND("Remove resend: off, so that unconfirmed messages are sent again."),
         TCP_TO_DIRECTORS("Syslog is safer with director_protocol: tcp."),
         OCTET_COUNTING("If the Director reads that framing, set director_framing: octet_counted."),

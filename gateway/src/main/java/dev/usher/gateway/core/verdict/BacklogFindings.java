@@ -190,7 +190,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         var words = new Finding.Words(
                 "the spool of " + pair.label() + " holds messages that were set aside",
                 "keeping " + TrafficUnit.MESSAGES.of(spool.aside()) + " to try again",
-                "usher spool status says whose they are; usher spool can also export, retry or discard them.");
+                "usher spool status FILE says whose they are; usher spool can also export, retry or discard them.");
         var subject = new Finding.Subject(pair.listener(), pair.clusters(), SET_ASIDE, null, null);
         return Stream.of(Finding.note(Finding.State.SPOOLING, subject, words));
     }

@@ -10,6 +10,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What a [RequestCounter] reads of an HTTP exchange. *Confined to one event loop.*
@@ -87,6 +88,9 @@ public interface CountedRequest {
     /// export was split by tenant, so that its parts count for the tenants in its place.
     @Nullable
     StrayResources strayResources();
+
+    /// Returns up to two of the tenants whose parts of a relay's export were not delivered in full.
+    Set<String> failedTenants();
 
     long bytesIn();
 

@@ -55,7 +55,8 @@ public final class ListenerStepTally {
         var pair = routed == null ? pair(null) : pairOf(routed);
         pair.served += count;
         pair.servedBytes += bytes;
-        if (count > 0) {
+        // The parts of a relay's export tell which tenants were served.
+        if (count > 0 && (token == null || !token.tenantSelection().isEnabled())) {
             pair.servedTenants.add(token, tenantOf(routed));
         }
         if (routed != null && routed.fallbackFrom() != null) {

@@ -72,14 +72,22 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var trouble = fate == ExchangeOutcome.Fate.DELIVERED
                 ? null
                 : trouble(fate == ExchangeOutcome.Fate.LOST, codeOf(part), part);
-        tallies.of(meters.counts).countTenant(admission.tenant(), 1, part.bytesIn(), trouble);
+        var tally = tallies.of(meters.counts);
+        tally.countTenant(admission.tenant(), 1, part.bytesIn(), trouble);
+        if (trouble == null) {
+            tally.pairOf(admission.routed()).servedTenants.add(null, admission.tenant());
+        }
     }
 
-    /// Returns the token under which a request is tallied. That of an export which was split by tenant has no
-    /// tenant.
+    /// Returns the token under which a request is tallied. A relay's token has no tenant if the export was split,
+    /// because its parts count instead, or if the request reached no Director, because nobody knows whose it is.
     private static @Nullable Token talliedToken(CountedRequest request) {
         var token = request.token();
-        return token == null || request.strayResources() == null ? token : token.withoutAttributes();
+        return token != null
+                        && token.tenantSelection().isEnabled()
+                        && (request.strayResources() != null || request.director() == null)
+                ? token.withoutAttributes()
+                : token;
     }
 
     /// Whether the gateway itself has rejected records of an export that was otherwise answered with success.
@@ -116,7 +124,10 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         var ofTenant = ofKnownSender(request);
         if (ofTenant != null && request.strayResources() == null) {
-            tokens.countForTenant(ofTenant, fate, request.startedNanos() + request.totalNanos());
+            var counted = ofTenant.isOfRelay()
+                    ? new AuthenticatedExchange(ofTenant.routed(), talliedToken(request))
+                    : ofTenant;
+            tokens.countForTenant(counted, fate, request.startedNanos() + request.totalNanos());
         }
         long bytes = request.takeNewBytes(request.bytesIn());
         if (fate != ExchangeOutcome.Fate.DELIVERED) {
@@ -204,13 +215,38 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
                 bytes,
                 (!stray && meters.counts.senders.onSeen(request.source())) || isUploadOfSender(request));
         tally.countTenant(tenantWithoutToken(request), 1, bytes, trouble);
-        var director = hasLostStrays(request) ? null : request.director();
+        if (!hasLostStrays(request)) {
+            blame(trouble, request);
+            var strays = request.strayResources();
+            if (strays != null && strays.rejected() > 0) {
+                var code = RejectionCause.TOKEN_ATTRIBUTE_MISSING.code();
+                tally.onImpaired(trouble(true, code, request), request.source(), 1);
+            }
+        } else if (!request.failedTenants().isEmpty()) {
+            var ofDirector = trouble(true, codeOfRejectedRecords(request), request);
+            tally.onImpaired(ofDirector, request.source(), 1);
+            blame(ofDirector, request);
+        }
+    }
+
+    /// Notes the Director that is at fault for a `trouble` that was just counted, and the tenants that it has met.
+    private void blame(Trouble trouble, CountedRequest request) {
+        var tally = tallies.of(meters.counts);
+        var director = request.director();
         if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());
-            tally.noteTenant(trouble, request.token(), tenantWithoutToken(request));
-        } else if (trouble.isRefusalByBulkhead()) {
-            tally.noteTenant(trouble, request.token(), tenantWithoutToken(request));
+        } else if (!trouble.isRefusalByBulkhead()) {
+            return;
         }
+        if (request.failedTenants().isEmpty()) {
+            tally.noteTenant(trouble, request.token(), tenantWithoutToken(request));
+        } else {
+            request.failedTenants().forEach(tenant -> tally.noteTenant(trouble, null, tenant));
+        }
+    }
+
+    private static String codeOfRejectedRecords(CountedRequest request) {
+        return request.exportCounts() instanceof SpanCounts ? Trouble.SPANS_REJECTED : Trouble.RECORDS_REJECTED;
     }
 
     /// Whether a failed request is an admitted upload that comes from a real sender, even if none of the
@@ -237,8 +273,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         }
         return switch (request.outcome()) {
             case ABANDONED -> request.isUploadCut() ? Trouble.UPLOAD_CUT : Trouble.ABANDONED;
-            case PARTLY_REJECTED ->
-                request.exportCounts() instanceof SpanCounts ? Trouble.SPANS_REJECTED : Trouble.RECORDS_REJECTED;
+            case PARTLY_REJECTED -> codeOfRejectedRecords(request);
             default -> Trouble.STATUS + request.directorStatus();
         };
     }

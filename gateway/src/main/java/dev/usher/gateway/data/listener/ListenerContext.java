@@ -331,7 +331,7 @@ public final class ListenerContext {
     ///     otherwise the history of refusals gets it
     public void record(DecisionRecord record, DecisionHistory served) {
         shared.accessLog().write(record.entry());
-        (record.entry().cause() == null ? served : refusals).add(record);
+        (record.isRefused() ? refusals : served).add(record);
     }
 
     /// Counts and logs a connection that the gateway closed, except during a request.

@@ -31,6 +31,11 @@ public record DecisionRecord(
         @Nullable ExchangeOutcome outcome,
         @Nullable String quote) {
 
+    /// Whether the gateway has refused or cut the exchange, or it is a request that was not accepted in full.
+    public boolean isRefused() {
+        return entry.cause() != null || (outcome != null && outcome != ExchangeOutcome.ACCEPTED);
+    }
+
     /// Returns the stage that refused or ended the exchange with its cause, or null if it has no cause.
     public @Nullable Stage refusingStage() {
         var cause = entry.cause();

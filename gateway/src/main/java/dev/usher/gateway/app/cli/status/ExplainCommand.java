@@ -49,7 +49,7 @@ public final class ExplainCommand extends ApiCommand {
     @Option(names = "--recent", description = "Shows what is in flight or has ended lately.")
     private boolean recent;
 
-    @Option(names = "--refused", description = "Shows what was refused or cut lately.")
+    @Option(names = "--refused", description = "Shows what the gateway or a Director has refused or cut lately.")
     private boolean refused;
 
     @Option(names = "--source", paramLabel = "IP", description = "The client's address.")
@@ -218,7 +218,13 @@ public final class ExplainCommand extends ApiCommand {
         return switch (kind) {
             case "hypothetical" -> "would be served" + by;
             case "live" -> "is being served" + by;
-            default -> (Boolean.FALSE.equals(item.getBoolean("accepted")) ? "was not accepted" : "was served") + by;
+            default -> (Boolean.FALSE.equals(item.getBoolean("accepted")) ? refusal(item) : "was served") + by;
         };
+    }
+
+    /// Words a request that was not accepted in full. With the status 200, some of it may have been.
+    private static String refusal(JsonObject item) {
+        boolean success = item.getValue("status") instanceof Number status && status.intValue() == 200;
+        return success ? "was not served in full" : "was not accepted";
     }
 }

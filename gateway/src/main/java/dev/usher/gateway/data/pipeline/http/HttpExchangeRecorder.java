@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.Authoriser;
@@ -56,6 +57,9 @@ record HttpExchangeRecorder(
     public void onTenantPart(ExchangeSummary part, ExchangeSummary export) {
         counter().onTenantPart(part);
         var token = part.token();
+        if (token != null && part.fate() != ExchangeOutcome.Fate.DELIVERED) {
+            export.addFailedTenant(token.tenant());
+        }
         var tap = connection.listener().tapPoint(token);
         if (tap != null && token != null) {
             part.copyRequestLine(export);

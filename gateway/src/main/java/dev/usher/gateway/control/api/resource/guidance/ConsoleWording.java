@@ -20,9 +20,9 @@ final class ConsoleWording {
             Map.entry("usher get gateways", "the page Gateways"),
             Map.entry("usher get status", "the page Gateways"),
             Map.entry(
-                    "usher spool status says whose they are;",
+                    "usher spool status FILE says whose they are;",
                     "the incidents say whose they are. On the gateway's machine,"),
-            Map.entry("usher spool status", "the page Gateways"),
+            Map.entry("usher spool status FILE", "the page Gateways"),
             Map.entry("with the page", "on the page"),
             Map.entry("usher spool export --aside", "usher spool export --aside on the gateway's machine"),
             Map.entry("access.tokens.issuers", "the cluster's JWT issuers"),

@@ -26,6 +26,7 @@ import dev.usher.gateway.data.relay.http.message.ProxyStatusField;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The timings, byte counts and outcome of one HTTP exchange, for metrics and the access log. The exchange
@@ -126,6 +127,7 @@ public final class ExchangeSummary implements CountedRequest {
     private @Nullable String quote;
     private @Nullable ExportCounts exportCounts;
     private @Nullable StrayResources strayResources;
+    private Set<String> failedTenants = Set.of();
     private int retries;
     private long takenBytes;
     private boolean upgrade;
@@ -399,6 +401,20 @@ public final class ExchangeSummary implements CountedRequest {
     @Override
     public @Nullable ExportCounts exportCounts() {
         return exportCounts;
+    }
+
+    /// Notes that a part of this export, which belongs to `tenant`, was not delivered in full.
+    public void addFailedTenant(String tenant) {
+        if (failedTenants.size() < 2 && !failedTenants.contains(tenant)) {
+            failedTenants = failedTenants.isEmpty()
+                    ? Set.of(tenant)
+                    : Set.of(failedTenants.iterator().next(), tenant);
+        }
+    }
+
+    @Override
+    public Set<String> failedTenants() {
+        return failedTenants;
     }
 
     public void setStrayResources(StrayResources strays) {

@@ -28,6 +28,7 @@ final class ExportOutcome {
     private long delivered;
     private long rejected;
     private int deliveredParts;
+    private long recordsWithoutTenant;
     /// The number of spans that a Director may have received although their request failed or was abandoned. A
     /// split by resource counts parts instead.
     private long possiblyDuplicated;
@@ -88,6 +89,7 @@ final class ExportOutcome {
     void onWithoutTenant(int resources, int records, String attribute) {
         items += byResource ? resources : records;
         rejected += byResource ? resources : records;
+        recordsWithoutTenant += records;
         responses.addRejected(records, attribute + ": missing or not allowed (expected: one of the token's tenants)");
     }
 
@@ -219,10 +221,14 @@ final class ExportOutcome {
                         : problem.answer.words();
                 summary.setQuote(exchange.clean(words));
             }
+            long strayRecords = undelivered == null ? recordsWithoutTenant : 0;
             var missing = byResource && undelivered == null
-                    ? responses.rejectedSpans() + " records rejected: "
-                    : (items - delivered) + " not taken: ";
-            summary.setDetail(parts == 0 ? problem.detail : split + ", " + missing + problem.detail);
+                    ? (responses.rejectedSpans() - strayRecords) + " records rejected: "
+                    : (items - delivered - strayRecords) + " not taken: ";
+            var own = strayRecords == 0
+                    ? ""
+                    : "the gateway rejected " + strayRecords + " records without an allowed tenant, and ";
+            summary.setDetail(parts == 0 ? problem.detail : split + ", " + own + missing + problem.detail);
         }
         if (strays != null && undelivered == null) {
             summary.setStrayResources(strays);

@@ -11,9 +11,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.tap.Tap;
 import dev.usher.gateway.core.tap.TapFilter;
 import dev.usher.gateway.core.tap.Taps;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.relay.exportsplit.ExportFormat;
 import dev.usher.gateway.data.relay.exportsplit.OtlpSignal;
 import dev.usher.gateway.data.relay.exportsplit.ResourceKeys;
@@ -163,6 +165,62 @@ class TenantSplitIT {
                     .singleElement()
                     .matches(line -> line.contains("lost"));
         }
+    }
+
+    @Test
+    void aQuotaOfOneTenantIsToldAsSuchAndExplainedAmongTheRefused() {
+        answer("pay", 429);
+        try (var gateway = start("")) {
+            assertThat(export(gateway, "own", logs("shop", "pay")).status()).isEqualTo(429);
+
+            assertThat(Samplers.findings(gateway, 1))
+                    .anyMatch(finding -> finding.text().contains("only for the tenant pay"));
+            assertThat(refused(gateway)).contains("429");
+        }
+    }
+
+    @Test
+    void aRefusedPartAndAResourceWithoutTenantAreBothTold() {
+        answer("pay", 400);
+        try (var gateway = start("")) {
+            export(gateway, "none", logs("shop", "pay", "bank"));
+
+            assertThat(Samplers.findings(gateway, 1))
+                    .map(finding -> finding.subject().code())
+                    .contains("token_attribute_missing", "records_rejected");
+            assertThat(gateway.logEntry(0).detail()).contains("2 records rejected: ", "400", "2 records without");
+            assertThat(refused(gateway)).contains("2 records without");
+        }
+    }
+
+    @Test
+    void anExportThatWasNotSplitDoesNotCountForTheOwnTenant() {
+        try (var gateway = start("")) {
+            directors.all.forEach(each -> gateway.setHealth(each.name(), DirectorHealth.DOWN));
+            assertThat(export(gateway, "own", logs("shop", "pay")).status()).isEqualTo(503);
+            Samplers.findings(gateway, 1);
+
+            assertThat(gateway.dataPlane().overview().tenants().toString()).doesNotContain(OWN);
+            assertThat(series(gateway, "usher_tenant_requests_total")).noneMatch(line -> line.contains(OWN));
+        }
+    }
+
+    private void answer(String tenant, int status) {
+        for (var each : directors.all) {
+            each.only = part -> tenant.equals(part.headers().get(TENANT));
+            each.otherwise = request -> {
+                request.response().putHeader("retry-after", "9");
+                Samplers.answer(request, status, 14, new byte[0]);
+            };
+        }
+    }
+
+    /// Returns the stages of the one exchange that `explain --refused` shows.
+    private static String refused(TestGateway gateway) {
+        var query = new ExplainQuery(false, true, false, null, null, null, null);
+        var found = gateway.dataPlane().explainer().find(query, 5).join();
+        assertThat(found).hasSize(1);
+        return found.getFirst().stages().toString();
     }
 
     @Test
