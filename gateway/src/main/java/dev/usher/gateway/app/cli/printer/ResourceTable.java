@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -29,11 +28,11 @@ public final class ResourceTable {
         if (rows.isEmpty()) {
             return "";
         }
-        // A Device without an account lacks the column of its gateway.
-        var widest = kind == ResourceKind.DEVICE
-                ? Collections.max(rows, Comparator.comparingInt(JsonObject::size))
-                : rows.getFirst();
-        var header = widest.fieldNames().toArray(String[]::new);
+        // Some columns, such as the tenant, are only in the rows that have a value for them.
+        var header = rows.stream()
+                .flatMap(row -> row.fieldNames().stream())
+                .distinct()
+                .toArray(String[]::new);
         return TextTable.format(
                 Arrays.<@Nullable Object>asList((Object[]) header),
                 new JsonArray(rows),
@@ -46,17 +45,12 @@ public final class ResourceTable {
             case DIRECTOR -> withTrafficAndReason(director(object), object, "FAILED ATTEMPTS 15M");
             case CLUSTER -> withTrafficAndReason(cluster(object), object, "FAILED 15M");
             case DEVICE ->
-                object.containsKey("account")
-                        ? DeviceAccountPrinter.row(object)
-                        : cells(object, "name", "type", "address", "cluster", "director");
-            case TOKEN ->
-                cells(object, "id", "name", "cluster", "source")
-                        .put("EXPIRES", Objects.toString(object.getValue("expires_at"), "never"))
-                        .put("REVOKED", object.getValue("revoked_at"))
-                        .put("LAST USED", object.getValue("last_used_at"))
-                        .put("CONNECTIONS", object.getValue("connections"))
-                        .put("LISTENERS", scope(object.getJsonArray("listeners")))
-                        .put("FROM", scope(object.getJsonArray("sources")));
+                withTenant(
+                        object.containsKey("account")
+                                ? DeviceAccountPrinter.row(object)
+                                : cells(object, "name", "type", "address", "cluster", "director"),
+                        object);
+            case TOKEN -> token(object);
             case ACTIVITY ->
                 new JsonObject()
                         .put("WHEN", object.getValue("created_at"))
@@ -75,6 +69,30 @@ public final class ResourceTable {
 
     public static JsonObject condition(JsonObject object) {
         return object.getJsonObject("condition", JsonObject.of());
+    }
+
+    private static JsonObject token(JsonObject token) {
+        var row = cells(token, "id", "name", "cluster", "source")
+                .put("EXPIRES", Objects.toString(token.getValue("expires_at"), "never"))
+                .put("REVOKED", token.getValue("revoked_at"))
+                .put("LAST USED", token.getValue("last_used_at"))
+                .put("CONNECTIONS", token.getValue("connections"))
+                .put("LISTENERS", scope(token.getJsonArray("listeners")))
+                .put("FROM", scope(token.getJsonArray("sources")));
+        withTenant(row, token);
+        if (token.getValue("tenants") instanceof JsonArray tenants && !tenants.isEmpty()) {
+            row.put("RELAYS FOR", TextTable.joined(tenants));
+        }
+        if (token.getValue("also_in") instanceof JsonArray clusters && !clusters.isEmpty()) {
+            row.put("ALSO IN", TextTable.joined(clusters));
+        }
+        return row;
+    }
+
+    private static JsonObject withTenant(JsonObject row, JsonObject object) {
+        return object.getValue("attributes") instanceof JsonObject attributes
+                ? row.mergeIn(cells(attributes, "tenant"))
+                : row;
     }
 
     private static JsonObject director(JsonObject director) {

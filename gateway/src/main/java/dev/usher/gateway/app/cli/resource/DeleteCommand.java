@@ -4,11 +4,13 @@ import dev.usher.gateway.app.cli.api.ClusterFormat;
 import dev.usher.gateway.app.cli.api.NamedObjectsCommand;
 import dev.usher.gateway.app.cli.api.ResourceKind;
 import dev.usher.gateway.app.cli.api.ResourceReader;
+import dev.usher.gateway.app.cli.base.TextTable;
 import dev.usher.gateway.app.cli.printer.LockoutPrinter;
 import dev.usher.gateway.app.cli.token.AccessTokenCommands;
 import dev.usher.gateway.app.cli.token.TokenPredecessors;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Comparator;
@@ -60,7 +62,7 @@ public final class DeleteCommand extends NamedObjectsCommand {
             print(
                     response.put("deleted", label),
                     _ -> kind == ResourceKind.TOKEN
-                            ? AccessTokenCommands.Revoke.sentence(label, response)
+                            ? AccessTokenCommands.Revoke.sentence(labelWithClusters(object), response)
                             : label + " deleted\n");
         }
         if (kind == ResourceKind.TOKEN) {
@@ -71,6 +73,14 @@ public final class DeleteCommand extends NamedObjectsCommand {
                     .forEach((owner, ids) -> TokenPredecessors.noteValid(this, owner, ids));
         }
         return 0;
+    }
+
+    /// Returns the label of `object`, with the further clusters of a token, as a revocation holds in all of them.
+    private String labelWithClusters(JsonObject object) {
+        return object.getValue("also_in") instanceof JsonArray clusters && !clusters.isEmpty()
+                ? kind.label(object) + " (also in " + ControlCharacterEscaper.escapeLine(TextTable.joined(clusters))
+                        + ")"
+                : kind.label(object);
     }
 
     private static String lastUse(List<JsonObject> tokens) {
@@ -90,7 +100,7 @@ public final class DeleteCommand extends NamedObjectsCommand {
             case TOKEN -> "Agents that use it are disconnected. " + lastUse(objects);
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT -> "";
         };
-        return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
-                + apiClient().url() + ("? " + consequence).stripTrailing();
+        return "Delete " + objects.stream().map(this::labelWithClusters).collect(Collectors.joining(", "))
+                + " at " + apiClient().url() + ("? " + consequence).stripTrailing();
     }
 }

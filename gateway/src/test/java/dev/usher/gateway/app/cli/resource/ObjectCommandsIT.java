@@ -99,6 +99,18 @@ class ObjectCommandsIT extends CommandFixture {
     }
 
     @Test
+    void aRevocationNamesAllClustersOfTheToken() {
+        run("create pool metrics --directors 127.0.0.1:81 --require-tokens").failed(0);
+        run("create token both --cluster made --also-in metrics --attribute tenant=shop")
+                .failed(0);
+
+        assertThat(run("get tokens").ok()).containsPattern("shop +metrics");
+        assertThat(run("delete token both --cluster metrics").failed(1)).contains("made/both (also in metrics)");
+        assertThat(run("delete token both --cluster metrics -y").ok())
+                .startsWith("token made/both (also in metrics) is revoked");
+    }
+
+    @Test
     void deleteKeepsAnObjectCreatedAgainDuringTheQuestion() {
         run("create device fw --type old").ok();
         var answer = new ByteArrayInputStream(new byte[] {'y', '\n'}) {
