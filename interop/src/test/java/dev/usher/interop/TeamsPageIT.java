@@ -40,11 +40,11 @@ class TeamsPageIT {
             """;
 
     /// Claims of the tenant `shop` beyond those of the page: by a query argument, by a label and by a certificate
-    /// that the Devices' authority has not signed.
+    /// that the Devices' authority has not signed. The first sender compresses its exports, as a Collector does.
     private static final String FALSE_CLAIMS = """
             OTEL_EXPORTER_OTLP_HEADERS="x-api-key=$(cat pay.token)" OTEL_RESOURCE_ATTRIBUTES=team=shop,tenant=shop \\
               OTEL_EXPORTER_OTLP_METRICS_ENDPOINT='https://localhost:8443/v1/metrics?extra_label=team=shop' \\
-              python3 send.py claimant shop
+              OTEL_EXPORTER_OTLP_COMPRESSION=gzip python3 send.py claimant shop
             OTEL_EXPORTER_OTLP_HEADERS=x-scope-orgid=shop python3 send.py stranger shop
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -CA ca.crt -CAkey ca.key \\
               -subj /OU=shop/CN=fw-2 -addext basicConstraints=CA:FALSE -keyout fw-2.key -out fw-2.crt
@@ -70,6 +70,10 @@ class TeamsPageIT {
             shell.run(PROGRAMS.formatted(bin));
 
             follow(shell, page.substring(0, stop));
+
+            assertThat(shell.run("save_token lost --cluster nowhere || echo stopped; ls *.token"))
+                    .contains("stopped")
+                    .doesNotContain("lost.token");
 
             assertThat(shell.run(withFreePorts(FALSE_CLAIMS)))
                     .contains("code: 401")
