@@ -38,6 +38,11 @@ public record HypotheticalExchange(
         resource = Map.copyOf(resource);
     }
 
+    /// Returns this exchange with another path. An empty path stands for the first path of OTLP that has a route.
+    public HypotheticalExchange at(String other) {
+        return new HypotheticalExchange(listener, source, host, other, headers, token, method, traceId, resource);
+    }
+
     /// Creates an exchange with the method POST, and without a trace id or a resource.
     public HypotheticalExchange(
             ListenerName listener,

@@ -3,7 +3,9 @@ package dev.usher.gateway.core.snapshot;
 import dev.usher.gateway.core.config.listener.CertificateField;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Where a listener finds the attributes of a sender without a token: in its client certificate, and in the
 /// registered Device with its address. Attributes never take part in an access check. *Immutable.*
@@ -27,6 +29,14 @@ public record SenderAttributes(
 
     public boolean certificatesNameTenants() {
         return certificateFields.containsKey(Token.TENANT);
+    }
+
+    /// Returns stand-ins, such as `TENANT`, for the attributes of a hypothetical sender's certificate.
+    public Map<String, String> standIns() {
+        return certificateFields.isEmpty()
+                ? Map.of()
+                : certificateFields.keySet().stream()
+                        .collect(Collectors.toUnmodifiableMap(name -> name, name -> name.toUpperCase(Locale.ROOT)));
     }
 
     public Map<String, String> ofDevice(IpAddress source) {

@@ -122,7 +122,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                         device == null ? null : device.toString(),
                         answers.director()),
                 new Finding.Words(
-                        words.cause(pair, trouble.cluster(), false),
+                        words.cause(pair, trouble.cluster(), false) + TroubleFindings.aboutTenant(trouble, answers),
                         backlog.words().effect(),
                         advice.of(words.nextStep(), words.remedies())),
                 backlog.rate(),

@@ -160,7 +160,7 @@ record TroubleFindings(PairFigures pair, Advice advice) {
 
     /// Returns the end of a cause that names the only affected tenant, or an empty string. Rejected records name
     /// their tenant even if no other tenant was served, because its Agents got a success and report no failure.
-    private static String aboutTenant(Trouble trouble, Occurrences minute) {
+    static String aboutTenant(Trouble trouble, Occurrences minute) {
         var tenant = minute.soleTenant();
         if (tenant == null) {
             return "";

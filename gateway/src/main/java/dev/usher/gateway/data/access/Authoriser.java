@@ -54,6 +54,7 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     private final EventLoopState state;
     private final ProcessState process;
     private final @Nullable AdmittedConnection connection;
+    private final boolean isHypothetical;
 
     private @Nullable ConnectionJwts jwts;
 
@@ -62,7 +63,21 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     /// @param connection the client's connection; null for datagrams and hypothetical exchanges, which have no
     ///     certificate and no proxy, and count against no limit for requests
     public Authoriser(ListenerContext listener, EventLoopState state, @Nullable AdmittedConnection connection) {
+        this(listener, state, connection, false);
+    }
+
+    /// Returns an authoriser for `explain`, which takes the sender's certificate to have all attributes.
+    public static Authoriser ofHypothetical(ListenerContext listener, EventLoopState state) {
+        return new Authoriser(listener, state, null, true);
+    }
+
+    private Authoriser(
+            ListenerContext listener,
+            EventLoopState state,
+            @Nullable AdmittedConnection connection,
+            boolean isHypothetical) {
         super(listener.isHttp());
+        this.isHypothetical = isHypothetical;
         this.listener = listener;
         this.state = state;
         this.process = state.process;
@@ -119,6 +134,9 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
     @Override
     public Map<String, String> attributesOf(SenderAttributes senders, IpAddress source) {
         var ofDevice = senders.ofDevice(source);
+        if (isHypothetical) {
+            return SenderAttributes.merge(senders.standIns(), ofDevice);
+        }
         return connection == null ? ofDevice : connection.certificate().attributes(senders, ofDevice);
     }
 

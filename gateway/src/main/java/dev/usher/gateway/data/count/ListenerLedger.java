@@ -137,6 +137,16 @@ public final class ListenerLedger {
         }
     }
 
+    /// Counts an export of messages that a Director has refused, and notes its tenant. Does nothing for copies.
+    synchronized void onExportRefused(
+            RoutedExchange routed, @Nullable String tenant, TrafficCounter.Answered cause, @Nullable IpAddress sender) {
+        var trouble = Trouble.of(false, cause.code(), TrafficUnit.REQUESTS, routed);
+        blame(trouble, cause, 1, sender);
+        if (original == null) {
+            tally.noteTenant(trouble, null, tenant);
+        }
+    }
+
     void addRejections(RejectionCause cause, long number) {
         var count = rejections.get(cause);
         (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);

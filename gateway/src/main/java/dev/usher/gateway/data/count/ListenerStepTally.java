@@ -48,7 +48,13 @@ public final class ListenerStepTally {
 
     /// Counts traffic that the gateway has accepted, for its cluster, token, tenant and source address. With
     /// few senders, only the first call for each sender in a step allocates.
-    void onServed(@Nullable RoutedExchange routed, IpAddress source, @Nullable Token token, long count, long bytes) {
+    void onServed(
+            @Nullable RoutedExchange routed,
+            IpAddress source,
+            @Nullable Token token,
+            @Nullable String tenantWithoutToken,
+            long count,
+            long bytes) {
         if (count == 0 && bytes == 0) {
             return;
         }
@@ -57,7 +63,7 @@ public final class ListenerStepTally {
         pair.servedBytes += bytes;
         // The parts of a relay's export tell which tenants were served.
         if (count > 0 && (token == null || !token.tenantSelection().isEnabled())) {
-            pair.servedTenants.add(token, tenantOf(routed));
+            pair.servedTenants.add(token, tenantWithoutToken);
         }
         if (routed != null && routed.fallbackFrom() != null) {
             pair.fallbackSenders().add(source, count);

@@ -186,7 +186,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
     private void onServed(CountedRequest request, int count, long bytes) {
         var tally = tallies.of(meters.counts);
         var routed = request.routed();
-        tally.onServed(routed, request.source(), talliedToken(request), count, bytes);
+        tally.onServed(routed, request.source(), talliedToken(request), tenantWithoutToken(request), count, bytes);
         tally.countTenant(tenantWithoutToken(request), count, bytes, null);
         if (routed != null && routed.fallbackFrom() != null) {
             tally.pairOf(routed).onFallback += count;

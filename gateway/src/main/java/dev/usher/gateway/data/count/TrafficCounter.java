@@ -54,7 +54,7 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
         from.account().add(bytes, messages, nowNanos);
         if (!listener.isOfCopy()) {
             var tally = tally();
-            tally.onServed(route.routed(), from.source(), from.token(), messages, bytes);
+            tally.onServed(route.routed(), from.source(), from.token(), from.tenantWithoutToken(), messages, bytes);
             tally.countTenant(from.tenantWithoutToken(), messages, bytes, null);
             from.account().onServed(route.routed(), from.token());
         }
@@ -165,10 +165,11 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
 
     /// Counts an OTLP export that a Director has refused, and whose messages will be sent again.
     ///
+    /// @param tenant the tenant that the export names; null if it names none
     /// @param sender the Device that is blamed, and whose messages wait apart from the others; null for any
     ///     other export
-    public void onExportRefused(Answered cause, @Nullable IpAddress sender) {
-        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1, sender);
+    public void onExportRefused(Answered cause, @Nullable String tenant, @Nullable IpAddress sender) {
+        listener.onExportRefused(route.routed(), tenant, cause, sender);
     }
 
     /// Records `director` as holding traffic up, if an OTLP export has waited so long for its answer (`nanos`)
@@ -217,7 +218,7 @@ public record TrafficCounter(ListenerLedger listener, CountedRoute route, boolea
     /// Counts a TCP connection without framing as served, when it has reached a Director. Its listener counts
     /// connections instead of messages.
     public void onConnectionServed(Origin from) {
-        tally().onServed(route.routed(), from.source(), from.token(), 1, 0);
+        tally().onServed(route.routed(), from.source(), from.token(), from.tenantWithoutToken(), 1, 0);
         tally().countTenant(from.tenantWithoutToken(), 1, 0, null);
         tally().pairOf(route.routed()).onFallback += route.routed().fallbackFrom() == null ? 0 : 1;
     }

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.explain;
 
+import dev.usher.gateway.core.config.listener.IngestProtocol;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.explain.Explanation;
@@ -31,6 +33,14 @@ public record DataPlaneExplainer(
         SnapshotHolder snapshots)
         implements ExchangeExplainer {
 
+    private static final List<String> EXPORT_PATHS = List.of(
+            IngestProtocol.HTTP_TRACES_PATH,
+            IngestProtocol.HTTP_LOGS_PATH,
+            IngestProtocol.HTTP_METRICS_PATH,
+            IngestProtocol.GRPC_TRACES_PATH,
+            IngestProtocol.GRPC_LOGS_PATH,
+            IngestProtocol.GRPC_METRICS_PATH);
+
     @Override
     public CompletableFuture<Explanation> explain(HypotheticalExchange exchange) {
         var listener = listeners.get(exchange.listener());
@@ -38,6 +48,25 @@ public record DataPlaneExplainer(
             return CompletableFuture.failedFuture(
                     new IllegalArgumentException("listener: " + exchange.listener() + " (expected: one that listens)"));
         }
+        return exchange.path().isEmpty() ? explainExport(listener, exchange, 0) : run(listener, exchange);
+    }
+
+    /// Explains `exchange` at the first of the [#EXPORT_PATHS], from `index` on, that has a route. If none has, it
+    /// is explained at the first of them all.
+    private CompletableFuture<Explanation> explainExport(
+            ListenerContext listener, HypotheticalExchange exchange, int index) {
+        if (index == EXPORT_PATHS.size()) {
+            return run(listener, exchange.at(EXPORT_PATHS.getFirst()));
+        }
+        return run(listener, exchange.at(EXPORT_PATHS.get(index))).thenCompose(found -> {
+            var cause = found.exchange().cause();
+            return cause == RejectionCause.NO_ROUTE || cause == RejectionCause.NOT_INGEST
+                    ? explainExport(listener, exchange, index + 1)
+                    : CompletableFuture.completedFuture(found);
+        });
+    }
+
+    private CompletableFuture<Explanation> run(ListenerContext listener, HypotheticalExchange exchange) {
         // Each event loop finds out by itself that a Director does not speak HTTP/2.
         return loops.collect(
                 state -> new HypotheticalRun(listener, state, exchange).explain(admission),

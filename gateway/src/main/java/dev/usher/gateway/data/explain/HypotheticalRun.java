@@ -25,6 +25,7 @@ import dev.usher.gateway.core.explain.Explanation.StageVerdict;
 import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.SenderAttributes;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.Authoriser;
 import dev.usher.gateway.data.access.Bulkhead;
@@ -164,7 +165,7 @@ final class HypotheticalRun {
 
     private @Nullable RejectionCause authorise(RoutableRequest request, Bulkhead bulkhead) {
         requestRead = isHttp;
-        var authoriser = new Authoriser(listener, state, null);
+        var authoriser = Authoriser.ofHypothetical(listener, state);
         var token = choosingToken();
         var result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         if (result instanceof StageResult.Rejected(var cause, var route, var _, var _, var _)
@@ -182,7 +183,7 @@ final class HypotheticalRun {
         }
         boolean isExport = request instanceof HttpHead head && ExportPaths.signalOf(head, null) != null;
         var tenant = new ResourceTenant(isExport ? asked.resource() : Map.of());
-        tenantWords = token == null ? "" : tenant.describe(token);
+        tenantWords = token == null ? tenantWithoutToken() : tenant.describe(token);
         return switch (tenant.applyTo(result, request)) {
             case StageResult.Rejected(var cause, var rejectedRoute, var _, var words, var _) -> {
                 routed = rejectedRoute;
@@ -203,6 +204,18 @@ final class HypotheticalRun {
                 yield limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);
             }
         };
+    }
+
+    /// Returns the words that tell the tenant of a sender without a token; empty if it has none.
+    private String tenantWithoutToken() {
+        var policy = listener.policy();
+        var senders = policy == null ? SenderAttributes.NONE : policy.senderAttributes();
+        var ofDevice = senders.ofDevice(asked.source()).get(Token.TENANT);
+        if (senders.certificatesNameTenants()) {
+            return "; the tenant comes from the client certificate"
+                    + (ofDevice == null ? "" : ", or else is " + ofDevice + ", from the Device");
+        }
+        return ofDevice == null ? "" : "; tenant " + ofDevice + ", from the Device";
     }
 
     /// Looks up the token that is asked about in all clusters, for a listener with `cluster_of: token`. Returns

@@ -2064,7 +2064,7 @@ components:
     ExplainMethod: {name: method, in: query, description: Of a hypothetical request, schema: {type: string, default: POST}}
     ExplainPath: {name: path, in: query, description: Of a hypothetical request, schema: {type: string, default: /}}
     ExplainHeaders: {name: headers, in: query, description: "Of a hypothetical request: one line `name: value` for each", schema: {type: string}}
-    ExplainResource: {name: resource, in: query, description: "Of a hypothetical OTLP export: the attributes of one resource, one line `NAME=VALUE` for each. An array or a map is written in JSON. The default path is then /v1/traces.", schema: {type: string}}
+    ExplainResource: {name: resource, in: query, description: "Of a hypothetical OTLP export: the attributes of one resource, one line `NAME=VALUE` for each. An array or a map is written in JSON. The default path is then the first of OTLP that has a route: traces, logs or metrics.", schema: {type: string}}
     ExplainTraceId: {name: trace_id, in: query, description: "Of a hypothetical trace export: the id of one trace, in hexadecimal. The default path is then /v1/traces.", schema: {type: string}}
     ExplainToken: {name: token, in: query, description: "The id or name of an access token, never its value", schema: {type: string}}
     Director: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: director-4}

@@ -41,6 +41,18 @@ class ExplainTenantIT {
         }
     }
 
+    @Test
+    void aResourceWithoutAPathTakesTheFirstSignalThatHasARoute() {
+        try (var director = StubDirector.answering("d");
+                var gateway = TestGatewayOptions.with()
+                        .listener("routes: [{match: {path_prefix: /v1/logs}, target: {cluster: logs}}]")
+                        .clusters("[{name: logs, directors: ['127.0.0.1:%d']}]".formatted(director.port()))
+                        .start()) {
+
+            assertThat(explain(gateway, "any", "", "shop")).contains("/v1/logs").doesNotContain("NO_ROUTE");
+        }
+    }
+
     private static String explain(TestGateway gateway, String token, String path, String namespace) {
         var asked = new HypotheticalExchange(
                 TestGateway.LISTENER,

@@ -25,7 +25,7 @@ class ListenerStepTallyTest {
     @Test
     void figuresAreExactForAsManySendersAsTheTableHolds() {
         for (int i = 0; i < 5 * HeavyHitters.KEYS_MAX; i++) {
-            tally.onServed(null, IpAddress.v4(i % HeavyHitters.KEYS_MAX), null, 1, 100);
+            tally.onServed(null, IpAddress.v4(i % HeavyHitters.KEYS_MAX), null, null, 1, 100);
         }
 
         assertThat(endStep().values())
@@ -44,7 +44,7 @@ class ListenerStepTallyTest {
             int source = i % 10_000 < 2 ? 1 + i % 10_000 : i % 100 == 50 ? 0 : random.nextInt(3, SOURCES);
             int count = source == 2 ? 100 : 1;
             int size = source == 1 ? 20_000 : random.nextInt(200);
-            tally.onServed(null, IpAddress.v4(source), null, count, size);
+            tally.onServed(null, IpAddress.v4(source), null, null, count, size);
             counts[source] += count;
             bytes[source] += size;
         }

@@ -1,12 +1,14 @@
 package dev.usher.gateway.data.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.CertificateField;
 import dev.usher.gateway.core.config.listener.DirectorProtocol;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -61,6 +63,7 @@ class SyslogTenantsIT {
         try (var gateway = start(protocol)) {
             var tenants = Map.of(1, "net", 2, "pay", 3, "net", 4, "shop");
             register(gateway, tenants);
+            assertThat(explain(gateway)).contains("tenant net, from the Device");
             var expected = new ArrayList<String>();
 
             for (int i = 0; i < 40; i++) {
@@ -149,6 +152,13 @@ class SyslogTenantsIT {
 
             awaitStored(1);
             assertThat(store.tenantsAndTexts()).containsExactly("pay modest");
+            ConnectionFaults.await("the status names the tenant", () -> {
+                // Another tenant must be served in the same measuring step in which an export is refused.
+                assertThatCode(() -> send(gateway, protocol, 2, "modest")).doesNotThrowAnyException();
+                gateway.dataPlane().overview().measureNow();
+                return gateway.dataPlane().overview().findings().toString().contains("only for the tenant net");
+            });
+            assertThat(gateway.dataPlane().overview().findings().toString()).doesNotContain("is full");
         }
     }
 
@@ -222,6 +232,9 @@ class SyslogTenantsIT {
                           directors: [{name: a, address: 127.0.0.1, services: {http: %d}}]}]""".formatted(store.port()))
                 .dataDir(folder)
                 .start()) {
+            assertThat(explain(gateway))
+                    .contains("the tenant comes from the client certificate")
+                    .doesNotContain("messages wait");
             for (var unit : List.of("net", "pay")) {
                 var context = authority.serverContext(authority.issue(folder, "fw,OU=" + unit));
                 try (var device = context.getSocketFactory().createSocket("127.0.0.1", gateway.port())) {
@@ -233,6 +246,11 @@ class SyslogTenantsIT {
             assertThat(store.tenantsAndTexts())
                     .containsExactly("extra_fields=team%3Dnet of-net", "extra_fields=team%3Dpay of-pay");
         }
+    }
+
+    private static String explain(TestGateway gateway) {
+        var asked = new HypotheticalExchange(TestGateway.LISTENER, IpAddress.v4(0x7f000001), "", "/", List.of(), null);
+        return gateway.dataPlane().explainer().explain(asked).join().toString();
     }
 
     /// Makes a cluster take its tenants from attributes, which a file without a store does not allow for Devices.

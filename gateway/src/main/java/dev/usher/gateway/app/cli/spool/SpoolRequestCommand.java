@@ -37,7 +37,8 @@ abstract class SpoolRequestCommand extends OneSpoolCommand {
             }
             requireGateway(folder, "it tries them by itself within a minute of its start");
             send(folder, Action.RETRY);
-            out().println("Retrying " + describe(messages, folder, true) + "; usher spool status FILE shows what stays.");
+            out().println("Retrying " + describe(messages, folder, true)
+                    + "; usher spool status FILE shows what stays.");
         }
     }
 

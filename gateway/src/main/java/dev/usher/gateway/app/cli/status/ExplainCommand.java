@@ -95,7 +95,7 @@ public final class ExplainCommand extends ApiCommand {
             names = "--resource",
             paramLabel = "NAME=VALUE",
             description = "Tells the tenant and the Director of the OTLP resource with this attribute; may be repeated."
-                    + " The defaults are those of --trace-id.")
+                    + " Defaults: --source 127.0.0.1, and the first path of OTLP that has a route.")
     private List<String> resource = new ArrayList<>();
 
     @Option(

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.queue.Transfer;
@@ -157,7 +158,8 @@ abstract class RequestSequence {
                             && sent.onlyDevice != null
                             && any.devices.policy.blames(
                                     sent.onlyDevice, meaning, sent.part.messages(), history, callbacks.nowNanos());
-            any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
+            var tenant = callbacks.directors().attributes().get(Token.TENANT);
+            any.queue.accounting.onExportRefused(cause(answer.code(), answer), tenant, blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
             // The refusal of suspect messages is expected, and is no sign of a limit that is not known yet.

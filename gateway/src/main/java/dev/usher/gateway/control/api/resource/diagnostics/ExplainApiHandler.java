@@ -146,7 +146,7 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
                 listener(request),
                 source,
                 request.query(HOST, ""),
-                request.query(PATH, traceId == null && resource.isEmpty() ? "/" : "/v1/traces"),
+                request.query(PATH, traceId != null ? "/v1/traces" : resource.isEmpty() ? "/" : ""),
                 request.query(HEADERS, "").lines().toList(),
                 token(request),
                 method.toUpperCase(Locale.ROOT),
