@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// A refusal counts only with evidence that the Director works: it has accepted something else since. For a throttled
-/// Device, only that Device's own accepted messages are evidence. *Confined to one event loop.*
+/// Device, only that Device's own accepted messages are evidence. The same holds for any push-back of spooled messages,
+/// so that a Device which is pushed back as a whole keeps its backlog, and is slowed when the spool is full. What is
+/// aside would be deleted then. *Confined to one event loop.*
 final class RefusalSearch {
     private static final int GROWTH = 4;
     private static final int LIMIT_MAX = 1 << 16;
@@ -320,6 +322,13 @@ final class RefusalSearch {
             return since != null && acceptedNanos != null && acceptedNanos - since >= 0;
         }
         long nanos = isInRow() ? kind.rowEvidenceNanos() : SyslogExportTimes.EVIDENCE;
+        var answer = answers.get(director);
+        if (kind.isOnDisk() && !kind.isAsideReplay() && answer != null && answer.pushesBack()) {
+            return since != null
+                    && acceptedNanos != null
+                    && acceptedNanos - since >= 0
+                    && nowNanos - acceptedNanos < nanos;
+        }
         return kind.isAsideReplay()
                 || since != null && director.hasAcceptedSince(since) && director.isAccepting(nanos, nowNanos);
     }

@@ -265,6 +265,35 @@ class RefusedMessagesTest {
         assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {502, 503, 504})
+    void aDeviceThatIsPushedBackAsAWholeIsSlowedAndLosesNothing(int status) {
+        var run = new ScriptedExports(TCP, 32 << 10, 1);
+        run.status = messages -> messages.stream().anyMatch(each -> each.device == 0) ? status : 200;
+
+        run.sendFor(120, 3, 20);
+        assertThat(run.ledger().dropped()).isZero();
+        run.status = _ -> 200;
+        run.pass(60);
+
+        run.assertValidArrived();
+        assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 40, 200})
+    void severalLinesInARowThatArePushedBackDoNotBlockTheirDevice(int lines) {
+        var run = new ScriptedExports(TCP, 32 << 10, 1);
+        run.refuseBadWith(503);
+        run.sendFor(2, 3, 20);
+
+        run.bad.addAll(run.send(0, lines));
+        run.sendFor(120, 3, 20);
+        run.pass(5);
+
+        run.assertValidArrived();
+    }
+
     @Test
     void theOriginalStaysUntilItsCopyIsSynced() {
         var run = withSpool(TCP, 1);
