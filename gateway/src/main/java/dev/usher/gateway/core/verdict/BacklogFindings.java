@@ -25,12 +25,23 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
 
     Stream<Finding> all() {
         var spool = pair.spool();
+        if (spool != null && spool.state() == SpoolBacklog.State.HOLDING && deletesRefusedMessages()) {
+            return Stream.of(ofUnusable(spool));
+        }
         if (spool == null || spool.isIdle()) {
             return holding();
         }
         return spool.state() == SpoolBacklog.State.HOLDING
                 ? Stream.of(spooling(spool))
                 : Stream.concat(Stream.of(ofUnusable(spool)), holding());
+    }
+
+    /// Whether refused messages are being deleted, which a spool does only for lack of room.
+    private boolean deletesRefusedMessages() {
+        return pair.last(ListenerLastMinute.PRESENT_STEPS).stream()
+                .flatMap(step -> step.troubles().keySet().stream())
+                .filter(Trouble::lost)
+                .anyMatch(each -> each.code().startsWith(Trouble.STATUS) || each.code().equals(Trouble.EVICTED));
     }
 
     private Stream<Finding> holding() {
@@ -289,6 +300,14 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                     effect,
                     TroubleWords.CHECK_DEVICE);
         }
+        var partial = partialHold();
+        if (partial != null) {
+            var held = partial.tenant() == null ? "some requests" : "requests of the tenant " + partial.tenant();
+            return new Finding.Words(
+                    "Directors of " + pair.label() + " do not answer " + held,
+                    effect,
+                    "They answer other requests. Check what the held ones send, and their limits at the Directors.");
+        }
         var ofObstacle = obstacle()
                 .map(each -> each.director()
                         + (each.closesConnections()
@@ -309,6 +328,15 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         return pair.steps().reversed().stream()
                 .flatMap(step -> Stream.ofNullable(step.obstacle()))
                 .findFirst();
+    }
+
+    /// Returns the latest of the present obstacles whose Director answers other requests; null if there is none.
+    private ListenerLastMinute.@Nullable Obstacle partialHold() {
+        return pair.last(ListenerLastMinute.PRESENT_STEPS).reversed().stream()
+                .flatMap(step -> Stream.ofNullable(step.obstacle()))
+                .filter(ListenerLastMinute.Obstacle::answersOthers)
+                .findFirst()
+                .orElse(null);
     }
 
     /// Returns the Device whose unanswered OTLP exports are the latest obstacle; null if there is none.
@@ -332,7 +360,7 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
                 .flatMap(each -> each.out().stream())
                 .map(DirectorStatus::director)
                 .findFirst()
-                .or(() -> obstacle().map(ListenerLastMinute.Obstacle::director));
+                .or(() -> obstacle().filter(_ -> partialHold() == null).map(ListenerLastMinute.Obstacle::director));
         var device = down.isEmpty() ? Objects.toString(ignoredDevice(), null) : null;
         var code = device == null ? null : RejectionCause.DIRECTOR_TIMEOUT.code();
         var subject = new Finding.Subject(pair.listener(), pair.clusters(), code, device, director.orElse(null));

@@ -69,7 +69,7 @@ record BacklogHold(@Nullable String code, @Nullable IpAddress sender, String cau
     }
 
     private static String enable(ClusterName cluster) {
-        return "To deliver them, run usher enable cluster " + cluster + ", or remove enabled: false from the"
-                + " gateway's file.";
+        return "If the cluster is in the gateway's file, remove enabled: false there, and reload. If it is in the"
+                + " store, run usher enable cluster " + cluster + ".";
     }
 }

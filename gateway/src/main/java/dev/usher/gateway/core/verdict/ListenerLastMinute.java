@@ -37,10 +37,18 @@ public record ListenerLastMinute(
     ///     not answer
     /// @param device the Device whose OTLP exports get no answer while the Director accepts others; null if the
     ///     Director holds up all Devices
+    /// @param answersOthers whether the Director has served other HTTP requests in the same step
+    /// @param tenant the tenant of all HTTP requests that are held; null if there is no such tenant
     public record Obstacle(
             DirectorName director,
             boolean closesConnections,
-            @Nullable IpAddress device) {
+            @Nullable IpAddress device,
+            boolean answersOthers,
+            @Nullable String tenant) {
+        public Obstacle(DirectorName director, boolean closesConnections, @Nullable IpAddress device) {
+            this(director, closesConnections, device, false, null);
+        }
+
         public Obstacle(DirectorName director, boolean closesConnections) {
             this(director, closesConnections, null);
         }

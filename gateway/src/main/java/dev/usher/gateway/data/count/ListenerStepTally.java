@@ -112,6 +112,11 @@ public final class ListenerStepTally {
         of(trouble).blame(director, quote);
     }
 
+    /// Records when a request has failed at a Director, for a trouble that was just counted.
+    void noteFailureTime(Trouble trouble, long nanos) {
+        of(trouble).onFailedAt(nanos);
+    }
+
     /// Records the tenant of a request that has failed at a Director or was refused by the bulkhead, for a trouble
     /// that was just counted.
     void noteTenant(Trouble trouble, @Nullable Token token, @Nullable String tenantWithoutToken) {

@@ -1,9 +1,13 @@
 package dev.usher.gateway.data.count;
 
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import dev.usher.gateway.core.verdict.SuspectMessages;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What the senders of one cluster have sent to one listener in one measuring step. Such a listener and cluster
@@ -68,6 +72,17 @@ public final class PairTally {
 
     final SeenTenants servedTenants = new SeenTenants();
 
+    /// The tenants of the HTTP requests that have long waited for an answer.
+    final SeenTenants heldTenants = new SeenTenants();
+
+    /// The Directors that have served an HTTP request, and those that hold one. The cluster's size limits both.
+    private final Set<DirectorName> serving = new HashSet<>();
+
+    private final Set<DirectorName> holding = new HashSet<>();
+
+    /// When the latest of the served HTTP requests began. It is valid only if `serving` is not empty.
+    private long servedStartNanos;
+
     private @Nullable SenderTally waitingSenders;
     private @Nullable SenderTally fallbackSenders;
 
@@ -77,6 +92,32 @@ public final class PairTally {
         if (ageNanos >= HELD_NANOS) {
             hold(Math.min(1, fill));
         }
+    }
+
+    void onRequestServed(DirectorName director, long startedNanos) {
+        if (serving.isEmpty() || startedNanos - servedStartNanos > 0) {
+            servedStartNanos = startedNanos;
+        }
+        serving.add(director);
+    }
+
+    void onRequestHeld(DirectorName director) {
+        holding.add(director);
+    }
+
+    /// Whether an HTTP request was served that began after `nanos`.
+    boolean hasServedSince(long nanos) {
+        return !serving.isEmpty() && servedStartNanos - nanos > 0;
+    }
+
+    /// Returns what holds the traffic up, or null. Of the Directors that hold HTTP requests, one that has served
+    /// none goes first.
+    public ListenerLastMinute.@Nullable Obstacle describeObstacle() {
+        return holding.stream()
+                .min(Comparator.comparing(serving::contains))
+                .map(each ->
+                        new ListenerLastMinute.Obstacle(each, false, null, serving.contains(each), heldTenants.only()))
+                .orElse(obstacle);
     }
 
     private void hold(double fill) {
@@ -106,6 +147,9 @@ public final class PairTally {
         refused.add(other.refused.count(), other.refused.bytes());
         lost.add(other.lost.count(), other.lost.bytes());
         servedTenants.addAll(other.servedTenants);
+        heldTenants.addAll(other.heldTenants);
+        other.serving.forEach(director -> onRequestServed(director, other.servedStartNanos));
+        holding.addAll(other.holding);
         received += other.received;
         relayed += other.relayed;
         dropped += other.dropped;

@@ -7,7 +7,6 @@ import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.core.snapshot.Token;
-import dev.usher.gateway.core.verdict.ListenerLastMinute;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import java.time.Duration;
@@ -39,7 +38,8 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
             pair.waiting++;
             if (bytesIn > 0 && completeNanos >= LATE_NANOS) {
                 pair.onQueued(completeNanos, 0);
-                pair.obstacle = new ListenerLastMinute.Obstacle(director.name(), false);
+                pair.onRequestHeld(director.name());
+                pair.heldTenants.add(request.token(), tenantWithoutToken(request));
             }
         }
     }
@@ -188,6 +188,10 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var routed = request.routed();
         tally.onServed(routed, request.source(), talliedToken(request), tenantWithoutToken(request), count, bytes);
         tally.countTenant(tenantWithoutToken(request), count, bytes, null);
+        var director = request.director();
+        if (count > 0 && routed != null && director != null) {
+            tally.pairOf(routed).onRequestServed(director.name(), request.startedNanos());
+        }
         if (routed != null && routed.fallbackFrom() != null) {
             tally.pairOf(routed).onFallback += count;
         }
@@ -235,6 +239,10 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         var director = request.director();
         if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());
+            // The parts of a split export are served and fail at the same time.
+            if (request.failedTenants().isEmpty()) {
+                tally.noteFailureTime(trouble, request.startedNanos() + request.totalNanos());
+            }
         } else if (!trouble.isRefusalByBulkhead()) {
             return;
         }

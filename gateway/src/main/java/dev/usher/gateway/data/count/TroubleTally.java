@@ -17,6 +17,16 @@ final class TroubleTally {
     private @Nullable DirectorName director;
     private @Nullable String quote;
 
+    /// When the first request failed at a Director; null if none did. Only requests that began later show that
+    /// other tenants were served meanwhile.
+    private @Nullable Long firstFailedNanos;
+
+    void onFailedAt(long nanos) {
+        if (firstFailedNanos == null || nanos - firstFailedNanos < 0) {
+            firstFailedNanos = nanos;
+        }
+    }
+
     void add(long count, long ofKnownSenders, @Nullable IpAddress sender) {
         if (sender != null && (ofKnownSenders > 0 || known == 0 || example == null)) {
             example = sender;
@@ -44,6 +54,14 @@ final class TroubleTally {
         senders.addAll(other.senders);
         tenants.addAll(other.tenants);
         blame(other.director, other.quote);
+        if (other.firstFailedNanos != null) {
+            onFailedAt(other.firstFailedNanos);
+        }
+    }
+
+    private boolean wereOthersServed(PairTally pair, String tenant) {
+        return pair.servedTenants.hasOtherThan(tenant)
+                && (firstFailedNanos == null || pair.hasServedSince(firstFailedNanos));
     }
 
     /// Returns the counted occurrences as an immutable value.
@@ -54,7 +72,7 @@ final class TroubleTally {
         var tenant = tenants.only();
         var soleTenant = tenant == null
                 ? null
-                : new Trouble.SoleTenant(tenant, pair != null && pair.servedTenants.hasOtherThan(tenant));
+                : new Trouble.SoleTenant(tenant, pair != null && wereOthersServed(pair, tenant));
         return new Trouble.Occurrences(
                 all, known, example, director, senders.amounts(), quote, false, null, soleTenant);
     }

@@ -82,7 +82,7 @@ final class PairRecorder {
                 Math.max(0, tally.waiting),
                 Math.max(0, inSpool.messages() - inSpool.aside()),
                 inSpool.bytes() - inSpool.asideBytes(),
-                tally.obstacle,
+                tally.describeObstacle(),
                 suspectOf(tally),
                 tally.slowed == null ? Set.of() : Set.of(tally.slowed),
                 tally.firstRequests));

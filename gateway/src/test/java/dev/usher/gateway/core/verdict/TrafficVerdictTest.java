@@ -134,6 +134,14 @@ class TrafficVerdictTest {
     }
 
     @Test
+    void aSpoolThatDeletesMessagesForLackOfRoomIsFull() {
+        figures.spools(SpoolBacklog.State.HOLDING, 4000, 40).spools(SpoolBacklog.State.HOLDING, 8000, 40);
+        figures.hasAside(2).fails(new Trouble(true, "status_400", TrafficUnit.MESSAGES, null), true, 40, 1);
+
+        assertThat(findings(UP).toString()).contains("the spool of syslog is full").doesNotContain("room for");
+    }
+
+    @Test
     void aSpoolThatHasBegunToShrinkIsNotSaidToGrowByWhatArrives() {
         IntStream.rangeClosed(1, 20).forEach(i -> figures.spools(SpoolBacklog.State.HOLDING, 4000L * i, 0));
 

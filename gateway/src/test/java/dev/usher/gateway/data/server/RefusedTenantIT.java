@@ -11,6 +11,7 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Director how to answer.
 class RefusedTenantIT {
     private final ScaledTicker time = new ScaledTicker(0);
+    private final CompletableFuture<Boolean> held = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
     @AutoClose
     private final StubDirector first = director();
@@ -52,6 +55,40 @@ class RefusedTenantIT {
                         .doesNotContain("full");
                 assertThat(finding.subject().director()).isNull();
                 assertThat(finding.words().nextStep()).startsWith("The Directors accept the other tenants");
+            });
+        }
+    }
+
+    @Test
+    void noTenantIsNamedIfTheOthersWereServedOnlyBeforeItsFailure() throws IOException {
+        try (var gateway = start()) {
+            send(gateway, "quiet", "200", 6);
+            send(gateway, "shop", "close", 1);
+
+            assertThat(findings(gateway)).isNotEmpty().noneMatch(each -> each.text().contains("tenant"));
+        }
+    }
+
+    @Test
+    void aDirectorThatAnswersOthersIsNotBlamedForTheRequestsThatItHolds() throws IOException {
+        try (var gateway = start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send("POST /hold HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer key-shop\r\n"
+                    + "Content-Length: 1\r\n\r\nx");
+            held.join();
+            for (int step = 0; step < 4; step++) {
+                time.skip(Duration.ofSeconds(2));
+                send(gateway, "quiet", "200", 6);
+                gateway.dataPlane().overview().measureNow();
+            }
+            send(gateway, "quiet", "200", 6);
+            var findings = findings(gateway);
+            released.complete(true);
+
+            assertThat(findings).singleElement().satisfies(finding -> {
+                assertThat(finding.text()).contains("do not answer requests of the tenant shop");
+                assertThat(finding.subject().director()).isNull();
+                assertThat(finding.words().nextStep()).doesNotContain("hangs");
             });
         }
     }
@@ -100,11 +137,16 @@ class RefusedTenantIT {
                 .start();
     }
 
-    private static StubDirector director() {
+    private StubDirector director() {
         return StubDirector.scripted("any", connection -> {
             for (var request = connection.request(); request != null; request = connection.request()) {
                 var answer = request.line().split("[ /]+", -1)[1];
                 if (answer.equals("close")) {
+                    return;
+                }
+                if (answer.equals("hold")) {
+                    held.complete(true);
+                    released.join();
                     return;
                 }
                 connection.send("HTTP/1.1 " + answer + " X\r\nContent-Length: 0\r\n\r\n");

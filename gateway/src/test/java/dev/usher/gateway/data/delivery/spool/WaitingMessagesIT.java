@@ -69,7 +69,9 @@ class WaitingMessagesIT {
 
                 var finding = awaitFinding(gateway, "the cluster old is disabled");
                 assertThat(finding.subject().code()).isEqualTo("cluster_disabled");
-                assertThat(finding.words().nextStep()).contains("usher enable cluster old");
+                assertThat(finding.words().nextStep())
+                        .contains("If the cluster is in the gateway's file, remove enabled: false")
+                        .contains("If it is in the store, run usher enable cluster old");
                 assertThat(gateway.explain("/").stages().toString()).contains("until it is enabled");
                 assertThat(old.next()).isZero();
                 if (listener.endsWith(SPOOL)) {
