@@ -41,7 +41,8 @@ record BacklogFindings(PairFigures pair, List<ClusterFigures> down, Advice advic
         return pair.last(ListenerLastMinute.PRESENT_STEPS).stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .filter(Trouble::lost)
-                .anyMatch(each -> each.code().startsWith(Trouble.STATUS) || each.code().equals(Trouble.EVICTED));
+                .anyMatch(each ->
+                        each.code().startsWith(Trouble.STATUS) || each.code().equals(Trouble.EVICTED));
     }
 
     private Stream<Finding> holding() {

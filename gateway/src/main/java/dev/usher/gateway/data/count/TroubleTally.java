@@ -70,9 +70,8 @@ final class TroubleTally {
     ///     served; null if none was counted
     Trouble.Occurrences occurrences(@Nullable PairTally pair) {
         var tenant = tenants.only();
-        var soleTenant = tenant == null
-                ? null
-                : new Trouble.SoleTenant(tenant, pair != null && wereOthersServed(pair, tenant));
+        var soleTenant =
+                tenant == null ? null : new Trouble.SoleTenant(tenant, pair != null && wereOthersServed(pair, tenant));
         return new Trouble.Occurrences(
                 all, known, example, director, senders.amounts(), quote, false, null, soleTenant);
     }

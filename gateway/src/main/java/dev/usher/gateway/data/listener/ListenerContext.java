@@ -346,7 +346,8 @@ public final class ListenerContext {
         return RouteQueue.clusterOf(policy(), target);
     }
 
-    /// Returns what holds up the spool's queues whose target is gone, by the cluster for which each queue is counted.
+    /// Returns what holds up the spool's queues whose target is gone, by the cluster for which each queue is
+    /// counted.
     public Map<Optional<ClusterName>, BlockedReplay> blockedReplays() {
         if (spool == null) {
             return Map.of();

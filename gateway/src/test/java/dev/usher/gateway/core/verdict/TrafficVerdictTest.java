@@ -138,7 +138,9 @@ class TrafficVerdictTest {
         figures.spools(SpoolBacklog.State.HOLDING, 4000, 40).spools(SpoolBacklog.State.HOLDING, 8000, 40);
         figures.hasAside(2).fails(new Trouble(true, "status_400", TrafficUnit.MESSAGES, null), true, 40, 1);
 
-        assertThat(findings(UP).toString()).contains("the spool of syslog is full").doesNotContain("room for");
+        assertThat(findings(UP).toString())
+                .contains("the spool of syslog is full")
+                .doesNotContain("room for");
     }
 
     @Test

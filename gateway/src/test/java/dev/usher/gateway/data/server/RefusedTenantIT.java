@@ -65,7 +65,9 @@ class RefusedTenantIT {
             send(gateway, "quiet", "200", 6);
             send(gateway, "shop", "close", 1);
 
-            assertThat(findings(gateway)).isNotEmpty().noneMatch(each -> each.text().contains("tenant"));
+            assertThat(findings(gateway))
+                    .isNotEmpty()
+                    .noneMatch(each -> each.text().contains("tenant"));
         }
     }
 

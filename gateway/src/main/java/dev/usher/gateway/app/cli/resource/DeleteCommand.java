@@ -100,7 +100,7 @@ public final class DeleteCommand extends NamedObjectsCommand {
             case TOKEN -> "Agents that use it are disconnected. " + lastUse(objects);
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT -> "";
         };
-        return "Delete " + objects.stream().map(this::labelWithClusters).collect(Collectors.joining(", "))
-                + " at " + apiClient().url() + ("? " + consequence).stripTrailing();
+        return "Delete " + objects.stream().map(this::labelWithClusters).collect(Collectors.joining(", ")) + " at "
+                + apiClient().url() + ("? " + consequence).stripTrailing();
     }
 }
