@@ -28,6 +28,7 @@ class TeamsPageIT {
     private static final List<String> PORTS = List.of("3100", "6514", "8428", "8443", "8480");
 
     /// The temporary folder is private, so that commands find the local socket of no other gateway.
+    @SuppressWarnings("InlineFormatString") // Too long for the test.
     private static final String PROGRAMS = """
             export PATH=%s:/opt/usher-tests/opentelemetry/bin:/opt/usher-tests/victoria-metrics/usr/bin:$PATH
             rsyslogd() {

@@ -51,7 +51,7 @@ class OneWayTest {
 
     @Test
     void allProtocolsAndExplainUseBoth() {
-        assertThat(callers(Authoriser.class, "<init>"))
+        assertThat(callers(Authoriser.class, "<init>|ofHypothetical"))
                 .containsOnly(
                         "HttpPipeline",
                         "PooledLogExporter",

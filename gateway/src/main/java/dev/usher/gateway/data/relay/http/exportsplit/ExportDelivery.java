@@ -358,7 +358,8 @@ final class ExportDelivery {
         if (next != null) {
             write(next);
         }
-        if (request.takePause() instanceof Duration pause) {
+        var pause = request.takePause();
+        if (pause != null) {
             queue.after(pause, task(() -> offerAgain(request, true)));
         } else if (byResource && throttled.tryAdd(request, startNanos, slow::deadlineNanos)) {
             requests.remove(request);
