@@ -14,7 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Syslog by OTLP to a Director that leaves the exports of some Devices unanswered.
+/// Syslog by OTLP to a Director that leaves the exports of some Devices unanswered. The listener has no spool, whose
+/// replay would repeat exports at other moments than the test's timeouts.
 @Timeout(60)
 class UnansweredExportsIT {
     /// The number of requests that a listener has in flight to one Director.
@@ -35,7 +36,7 @@ class UnansweredExportsIT {
     void devicesThatGetNoAnswerLeaveRoomForTheOthers() throws IOException {
         try (var gateway = TestGatewayOptions.with(director)
                         .listener("protocol: tcp, framing: lf, director_protocol: otlp_http,"
-                                + " messages: {confirm_timeout: 200s}")
+                                + " messages: {confirm_timeout: 200s}, spool: off")
                         .start();
                 Closeable _ = this::closeDevices) {
             var neighbour = connect(HUNG_DEVICES, gateway.port()).send("<13>first\n");
